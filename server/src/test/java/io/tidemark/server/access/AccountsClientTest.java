@@ -19,7 +19,6 @@ import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.remoting.ClientLimit;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.settings.LimitSettings;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +47,9 @@ class AccountsClientTest {
     @TempDir
     Path directory;
 
+    @AutoClose
     ServedStore served;
+
     ServerAddress address;
 
     @BeforeEach
@@ -57,11 +58,6 @@ class AccountsClientTest {
                 directory.resolve("accounts.conf"), "billing.secretKey=" + SECRET + "\nbilling.*@billing=COMMIT");
         served = new ServedStore(ServedStore.defaults(), AccessControl.by(accounts, new Troubles()));
         address = new ServerAddress("127.0.0.1", served.listener.address().getPort());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        served.close();
     }
 
     private TidemarkClientBuilder client() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.server.remoting.RocketMqRequests;
 import io.tidemark.server.remoting.ServedStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +16,7 @@ import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.SerializeType;
-import org.apache.rocketmq.remoting.protocol.header.QueryConsumerOffsetRequestHeader;
-import org.apache.rocketmq.remoting.protocol.header.UpdateConsumerOffsetRequestHeader;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,23 +64,24 @@ class RocketMqAccountsTest {
     @EnumSource(SerializeType.class)
     void consumerCommitsAndReadsWithinItsPermissions(SerializeType type) throws Exception {
         int queueId = type.getCode();
-        assertThat(CLIENT.invokeSync(address, commit(type, "billing", queueId, 17), TIMEOUT_MILLIS)
+        assertThat(CLIENT.invokeSync(address, orders("billing").commit(type, queueId, 17), TIMEOUT_MILLIS)
                         .getCode())
                 .isZero();
-        assertThat(CLIENT.invokeSync(address, query(type, queueId), TIMEOUT_MILLIS)
+        assertThat(CLIENT.invokeSync(address, orders("billing").query(type, queueId), TIMEOUT_MILLIS)
                         .getExtFields())
                 .containsEntry("offset", "17");
 
-        CLIENT.invokeOneway(address, commit(type, "billing", queueId, 18), TIMEOUT_MILLIS);
-        await().untilAsserted(() -> assertThat(CLIENT.invokeSync(address, query(type, queueId), TIMEOUT_MILLIS)
-                        .getExtFields())
+        CLIENT.invokeOneway(address, orders("billing").commit(type, queueId, 18), TIMEOUT_MILLIS);
+        await().untilAsserted(() -> assertThat(
+                        CLIENT.invokeSync(address, orders("billing").query(type, queueId), TIMEOUT_MILLIS)
+                                .getExtFields())
                 .containsEntry("offset", "18"));
     }
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
     void forbiddenRequestIsRejectedWithTheReason(SerializeType type) throws Exception {
-        RemotingCommand response = CLIENT.invokeSync(address, commit(type, "payroll", 0, 1), TIMEOUT_MILLIS);
+        RemotingCommand response = CLIENT.invokeSync(address, orders("payroll").commit(type, 0, 1), TIMEOUT_MILLIS);
 
         assertThat(response.getCode()).isEqualTo(16);
         assertThat(response.getRemark()).isEqualTo("account=billing lacks the permission COMMIT for orders@payroll");
@@ -118,26 +117,7 @@ class RocketMqAccountsTest {
         }
     }
 
-    private static RemotingCommand commit(SerializeType type, String group, int queueId, long offset) {
-        UpdateConsumerOffsetRequestHeader header = new UpdateConsumerOffsetRequestHeader();
-        header.setConsumerGroup(group);
-        header.setTopic("orders");
-        header.setQueueId(queueId);
-        header.setCommitOffset(offset);
-        header.setBrokerName(ServedStore.BROKER);
-        RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.UPDATE_CONSUMER_OFFSET, header);
-        request.setSerializeTypeCurrentRPC(type);
-        return request;
-    }
-
-    private static RemotingCommand query(SerializeType type, int queueId) {
-        QueryConsumerOffsetRequestHeader header = new QueryConsumerOffsetRequestHeader();
-        header.setConsumerGroup("billing");
-        header.setTopic("orders");
-        header.setQueueId(queueId);
-        header.setBrokerName(ServedStore.BROKER);
-        RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.QUERY_CONSUMER_OFFSET, header);
-        request.setSerializeTypeCurrentRPC(type);
-        return request;
+    private static RocketMqRequests orders(String group) {
+        return new RocketMqRequests("orders", group);
     }
 }

@@ -3,7 +3,6 @@ package io.tidemark.server.remoting;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.CommitOffsetsBody;
-import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.GroupOffsetsBody;
 import io.tidemark.core.protocol.PositionList;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -86,12 +85,8 @@ public final class AccountSession {
     }
 
     public RemotingCommand call(int code, String fields, byte[] body) throws Exception {
-        ExtFields.Builder sent = ExtFields.builder();
-        for (String field : fields.isEmpty() ? new String[0] : fields.split(" ", -1)) {
-            sent.add(field.substring(0, field.indexOf('=')), field.substring(field.indexOf('=') + 1));
-        }
-        return client.call(
-                new RequestSigner(BrokerSession.SECRET).sign(served.request(code, sent.build(), body), account));
+        return client.call(new RequestSigner(BrokerSession.SECRET)
+                .sign(served.request(code, ServedStore.parseFields(fields), body), account));
     }
 
     public long commit(String... positions) throws Exception {

@@ -13,12 +13,10 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.SerializeType;
 import org.apache.rocketmq.remoting.protocol.body.ConsumerOffsetSerializeWrapper;
-import org.apache.rocketmq.remoting.protocol.header.QueryConsumerOffsetRequestHeader;
 import org.apache.rocketmq.remoting.protocol.header.QueryConsumerOffsetResponseHeader;
-import org.apache.rocketmq.remoting.protocol.header.UpdateConsumerOffsetRequestHeader;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,12 +26,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** RocketMQ's own remoting client, 5.5.0, in both header serializations. */
 class RocketMqClientTest {
 
+    private static final RocketMqRequests ROW = new RocketMqRequests("TopicTest", "CG_order");
     private static final int TIMEOUT_MILLIS = 5_000;
 
     /** One for all tests: its shutdown takes seconds. */
     static final NettyRemotingClient CLIENT = new NettyRemotingClient(new NettyClientConfig());
 
+    @AutoClose
     ServedStore served;
+
     String address;
 
     @BeforeAll
@@ -52,16 +53,11 @@ class RocketMqClientTest {
         address = "127.0.0.1:" + served.listener.address().getPort();
     }
 
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
-    }
-
     @ParameterizedTest
     @EnumSource(SerializeType.class)
     void commitsAndQueriesInSync(SerializeType type) throws Exception {
-        RemotingCommand committed = CLIENT.invokeSync(address, commit(type, 3, 123_456_789_012L), TIMEOUT_MILLIS);
-        RemotingCommand read = CLIENT.invokeSync(address, query(type, 3), TIMEOUT_MILLIS);
+        RemotingCommand committed = CLIENT.invokeSync(address, ROW.commit(type, 3, 123_456_789_012L), TIMEOUT_MILLIS);
+        RemotingCommand read = CLIENT.invokeSync(address, ROW.query(type, 3), TIMEOUT_MILLIS);
 
         assertThat(committed.getCode()).isZero();
         assertThat(committed.getExtFields()).containsEntry("revision", "1");
@@ -75,10 +71,10 @@ class RocketMqClientTest {
     @ParameterizedTest
     @EnumSource(SerializeType.class)
     void commitsOneway(SerializeType type) throws Exception {
-        CLIENT.invokeOneway(address, commit(type, 4, 44), TIMEOUT_MILLIS);
+        CLIENT.invokeOneway(address, ROW.commit(type, 4, 44), TIMEOUT_MILLIS);
 
         Awaitility.await().untilAsserted(() -> {
-            RemotingCommand read = CLIENT.invokeSync(address, query(type, 4), TIMEOUT_MILLIS);
+            RemotingCommand read = CLIENT.invokeSync(address, ROW.query(type, 4), TIMEOUT_MILLIS);
             assertThat(read.getExtFields()).containsEntry("offset", "44");
         });
     }
@@ -86,8 +82,8 @@ class RocketMqClientTest {
     @ParameterizedTest
     @EnumSource(SerializeType.class)
     void receivesNotFoundAndValidationErrors(SerializeType type) throws Exception {
-        RemotingCommand unknown = CLIENT.invokeSync(address, query(type, 9), TIMEOUT_MILLIS);
-        RemotingCommand bad = CLIENT.invokeSync(address, commit(type, 65_536, 1), TIMEOUT_MILLIS);
+        RemotingCommand unknown = CLIENT.invokeSync(address, ROW.query(type, 9), TIMEOUT_MILLIS);
+        RemotingCommand bad = CLIENT.invokeSync(address, ROW.commit(type, 65_536, 1), TIMEOUT_MILLIS);
         RemotingCommand unsupported = RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE, null);
         unsupported.setSerializeTypeCurrentRPC(type);
         RemotingCommand notSupported = CLIENT.invokeSync(address, unsupported, TIMEOUT_MILLIS);
@@ -96,7 +92,7 @@ class RocketMqClientTest {
         assertThat(bad.getCode()).isEqualTo(29);
         assertThat(bad.getRemark()).contains("queueId");
         assertThat(notSupported.getCode()).isEqualTo(3);
-        assertThat(CLIENT.invokeSync(address, commit(type, 0, 1), TIMEOUT_MILLIS)
+        assertThat(CLIENT.invokeSync(address, ROW.commit(type, 0, 1), TIMEOUT_MILLIS)
                         .getCode())
                 .isZero();
     }
@@ -107,7 +103,7 @@ class RocketMqClientTest {
         AtomicInteger failed = new AtomicInteger();
         for (int i = 0; i < 1_000; i++) {
             SerializeType type = i % 2 == 0 ? SerializeType.JSON : SerializeType.ROCKETMQ;
-            CLIENT.invokeAsync(address, commit(type, i, i), TIMEOUT_MILLIS, new InvokeCallback() {
+            CLIENT.invokeAsync(address, ROW.commit(type, i, i), TIMEOUT_MILLIS, new InvokeCallback() {
                 @Override
                 public void operationComplete(ResponseFuture future) {
                     // Deprecated in favour of the two below, but still abstract.
@@ -135,7 +131,7 @@ class RocketMqClientTest {
 
     @Test
     void aSlaveReadsTheWholeTable() throws Exception {
-        CLIENT.invokeSync(address, commit(SerializeType.JSON, 3, 7), TIMEOUT_MILLIS);
+        CLIENT.invokeSync(address, ROW.commit(SerializeType.JSON, 3, 7), TIMEOUT_MILLIS);
 
         RemotingCommand all = CLIENT.invokeSync(
                 address,
@@ -146,28 +142,5 @@ class RocketMqClientTest {
                 ConsumerOffsetSerializeWrapper.decode(all.getBody(), ConsumerOffsetSerializeWrapper.class);
         assertThat(table.getOffsetTable().get("TopicTest@CG_order")).containsEntry(3, 7L);
         assertThat(table.getDataVersion().getCounter().get()).isEqualTo(1);
-    }
-
-    private static RemotingCommand commit(SerializeType type, int queueId, long offset) {
-        UpdateConsumerOffsetRequestHeader header = new UpdateConsumerOffsetRequestHeader();
-        header.setConsumerGroup("CG_order");
-        header.setTopic("TopicTest");
-        header.setQueueId(queueId);
-        header.setCommitOffset(offset);
-        header.setBrokerName(ServedStore.BROKER);
-        RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.UPDATE_CONSUMER_OFFSET, header);
-        request.setSerializeTypeCurrentRPC(type);
-        return request;
-    }
-
-    private static RemotingCommand query(SerializeType type, int queueId) {
-        QueryConsumerOffsetRequestHeader header = new QueryConsumerOffsetRequestHeader();
-        header.setConsumerGroup("CG_order");
-        header.setTopic("TopicTest");
-        header.setQueueId(queueId);
-        header.setBrokerName(ServedStore.BROKER);
-        RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.QUERY_CONSUMER_OFFSET, header);
-        request.setSerializeTypeCurrentRPC(type);
-        return request;
     }
 }

@@ -109,6 +109,33 @@ public final class ServedStore implements AutoCloseable {
                 Optional.of(tls));
     }
 
+    /** Returns settings that limit a frame to 64 KiB. */
+    public static ListenSettings smallFrames() {
+        return new ListenSettings(
+                "127.0.0.1",
+                0,
+                10,
+                LimitSettings.NONE,
+                Duration.ofMinutes(2),
+                100,
+                8 << 20,
+                65_536,
+                64 << 20,
+                1 << 20,
+                1 << 19,
+                1,
+                Optional.empty());
+    }
+
+    /** Parses fields that are written as {@code name=value name=value}. */
+    public static ExtFields parseFields(String text) {
+        ExtFields.Builder fields = ExtFields.builder();
+        for (String field : text.isEmpty() ? new String[0] : text.split(" ", -1)) {
+            fields.add(field.substring(0, field.indexOf('=')), field.substring(field.indexOf('=') + 1));
+        }
+        return fields.build();
+    }
+
     public RawClient connect() throws IOException {
         RawClient client = RawClient.connect(listener.address());
         clients.add(client);

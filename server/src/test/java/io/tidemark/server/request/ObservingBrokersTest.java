@@ -14,8 +14,7 @@ import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.routing.ServedRequest;
-import java.io.IOException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Changes in a cluster where broker-b is observing and broker-c is not. */
 class ObservingBrokersTest {
 
+    @AutoClose
     ServedStore served;
+
     BrokerSession observer;
 
     @BeforeEach
@@ -34,11 +35,6 @@ class ObservingBrokersTest {
         observer = new BrokerSession(served, "broker-b").claimed();
         succeeded(observer.writeObserving("t@g 0=5", "%RETRY%other@other 0=1"));
         succeeded(new BrokerSession(served, "broker-c").claimed().write("t@g 0=5", "u@other 0=5"));
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        served.close();
     }
 
     /** Sends fields written as {@code a=1 b=2}, and a body with one position of each broker in {@code brokers}. */

@@ -135,11 +135,7 @@ class RequestAuditTest {
     }
 
     private RemotingCommand call(String account, int code, String fields) throws Exception {
-        ExtFields.Builder sent = ExtFields.builder();
-        for (String field : fields.split(" ", -1)) {
-            sent.add(field.substring(0, field.indexOf('=')), field.substring(field.indexOf('=') + 1));
-        }
-        return client.call(SIGNER.sign(served.request(code, sent.build()), account));
+        return client.call(SIGNER.sign(served.request(code, ServedStore.parseFields(fields)), account));
     }
 
     /** Waits for the expected number of lines, and returns them. */

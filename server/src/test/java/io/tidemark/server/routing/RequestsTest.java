@@ -14,19 +14,16 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.QueryOffsetsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.SerializeType;
-import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
-import io.tidemark.server.remoting.ServedStore;
+import io.tidemark.server.remoting.RequestFixture;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What all requests have in common, and every way they can fail, over a socket. */
-class RequestsTest {
+class RequestsTest extends RequestFixture {
 
     private static final Map<FailureKind, Integer> CODES = Map.of(
             FailureKind.BUSY, 2,
@@ -37,20 +34,6 @@ class RequestsTest {
             FailureKind.FENCED, 4004,
             FailureKind.CONDITION_FAILED, 4005,
             FailureKind.REFUSED, 1);
-
-    private ServedStore served;
-    private RawClient client;
-
-    @BeforeEach
-    void serve() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
-    }
 
     @ParameterizedTest
     @EnumSource(value = FailureKind.class, mode = EnumSource.Mode.EXCLUDE, names = "HELD") // TableChangeRequestsTest
@@ -132,8 +115,7 @@ class RequestsTest {
         // RawClient.call fails on any response other than that to its own request.
         assertThat(client.call(served.commit(1, 1).withSerializeType(type)).code())
                 .isZero();
-        assertThat(client.call(served.request(NODE_STATUS, ExtFields.EMPTY)).code())
-                .isZero();
+        assertThat(call(NODE_STATUS, ExtFields.EMPTY).code()).isZero();
     }
 
     @Test
@@ -147,7 +129,6 @@ class RequestsTest {
 
     /** A status request completes as it is routed, so all earlier requests have been routed too. */
     private void awaitRouted() throws Exception {
-        assertThat(client.call(served.request(NODE_STATUS, ExtFields.EMPTY)).code())
-                .isZero();
+        assertThat(call(NODE_STATUS, ExtFields.EMPTY).code()).isZero();
     }
 }

@@ -9,38 +9,21 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.ListBrokerRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
-import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.ReadConsistency;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.server.remoting.BrokerSession;
-import io.tidemark.server.remoting.ServedStore;
+import io.tidemark.server.remoting.RequestFixture;
 import java.util.List;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How requests share readings of the whole table, and how many may. */
-class TableScansTest {
+class TableScansTest extends RequestFixture {
 
     private static final int SCANS_MAX = 64;
     private static final int LARGE_MAX = 4;
     private static final int ROW_READS_MAX = 32;
-
-    ServedStore served;
-    RawClient client;
-
-    @BeforeEach
-    void serve() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
-    }
 
     private RemotingCommand route() {
         return served.request(GET_ROUTEINFO_BY_TOPIC, ExtFields.of("topic", "orders"));

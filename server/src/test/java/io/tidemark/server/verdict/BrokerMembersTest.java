@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 class BrokerMembersTest {
     private static final long TOKEN = 2;
 
+    @AutoClose
     private final FakeOffsetStore store = new FakeOffsetStore();
+
     private final MemberReports reports = new MemberReports();
     private final Map<String, Function<byte[], CompletableFuture<byte[]>>> channels = new HashMap<>();
     private long nowMillis = -50_000;
@@ -63,11 +65,6 @@ class BrokerMembersTest {
         store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "m:1", 1, false)));
         run(15, "s:1");
-    }
-
-    @AfterEach
-    void close() {
-        store.close();
     }
 
     private void run(int seconds, String... slaves) {

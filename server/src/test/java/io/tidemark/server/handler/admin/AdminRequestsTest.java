@@ -13,39 +13,23 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.MemberRequestHeader;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.AdminRequest;
 import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.server.remoting.RequestFixture;
 import io.tidemark.server.remoting.ServedStore;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests about the cluster: its status, its members and who leads it. */
-class AdminRequestsTest {
-
-    private ServedStore served;
-    private RawClient client;
-
-    @BeforeEach
-    void serve() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
-    }
+class AdminRequestsTest extends RequestFixture {
 
     @Test
     void statusReportsTheNodesState() throws Exception {
         client.call(served.commit(3, 7));
 
-        NodeStatusBody status = NodeStatusBody.decode(
-                client.call(served.request(NODE_STATUS, ExtFields.EMPTY)).body());
+        NodeStatusBody status =
+                NodeStatusBody.decode(call(NODE_STATUS, ExtFields.EMPTY).body());
 
         assertThat(status.name()).isEqualTo("n1");
         assertThat(status.role()).isEqualTo("LEADER");
@@ -60,14 +44,13 @@ class AdminRequestsTest {
 
     @Test
     void membershipAndLeadershipAreHandedToTheStore() throws Exception {
-        RemotingCommand replaced =
-                client.call(served.request(REPLACE_MEMBER, new MemberRequestHeader("n2").toFields()));
-        client.call(served.request(TRANSFER_LEADERSHIP, new MemberRequestHeader("n3").toFields()));
-        client.call(served.request(TRANSFER_LEADERSHIP, ExtFields.EMPTY));
-        client.call(served.request(ADD_MEMBER, new AddMemberRequestHeader("n4", "::1", 7).toFields()));
-        client.call(served.request(PROMOTE_MEMBER, new MemberRequestHeader("n4").toFields()));
-        client.call(served.request(REMOVE_MEMBER, new MemberRequestHeader("n1").toFields()));
-        RemotingCommand nobody = client.call(served.request(REPLACE_MEMBER, ExtFields.EMPTY));
+        RemotingCommand replaced = call(REPLACE_MEMBER, new MemberRequestHeader("n2").toFields());
+        call(TRANSFER_LEADERSHIP, new MemberRequestHeader("n3").toFields());
+        call(TRANSFER_LEADERSHIP, ExtFields.EMPTY);
+        call(ADD_MEMBER, new AddMemberRequestHeader("n4", "::1", 7).toFields());
+        call(PROMOTE_MEMBER, new MemberRequestHeader("n4").toFields());
+        call(REMOVE_MEMBER, new MemberRequestHeader("n1").toFields());
+        RemotingCommand nobody = call(REPLACE_MEMBER, ExtFields.EMPTY);
 
         assertThat(replaced.code()).isZero();
         assertThat(replaced.extFields()).isEqualTo(ExtFields.of("done", "false"));
@@ -87,7 +70,7 @@ class AdminRequestsTest {
     @Test
     void invalidNodeNameIsRejectedBeforeItReachesTheStore() throws Exception {
         for (int code : new int[] {REPLACE_MEMBER, TRANSFER_LEADERSHIP, ADD_MEMBER, PROMOTE_MEMBER, REMOVE_MEMBER}) {
-            RemotingCommand rejected = client.call(served.request(code, ExtFields.of("node", "n".repeat(100_000))));
+            RemotingCommand rejected = call(code, ExtFields.of("node", "n".repeat(100_000)));
 
             assertThat(rejected.code()).isEqualTo(29);
             assertThat(rejected.remark()).contains("node=").hasSizeLessThan(1_000);
@@ -98,8 +81,7 @@ class AdminRequestsTest {
     @ParameterizedTest
     @ValueSource(strings = {"tm_4", "fe80::1%eth0"})
     void memberMayUseAnyHostThatTheSettingsAccept(String host) throws Exception {
-        RemotingCommand added =
-                client.call(served.request(ADD_MEMBER, new AddMemberRequestHeader("n4", host, 10_912).toFields()));
+        RemotingCommand added = call(ADD_MEMBER, new AddMemberRequestHeader("n4", host, 10_912).toFields());
 
         assertThat(added.code()).isZero();
         assertThat(served.store.adminRequests())
@@ -109,9 +91,9 @@ class AdminRequestsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "h", "h:", ":1", "h:0", "h:65536", "h:1,x:2", "a b:1", "::1:7", "[h]:7"})
     void invalidAddressIsRejectedBeforeItReachesTheStore(String raft) throws Exception {
-        RemotingCommand rejected = client.call(served.request(
+        RemotingCommand rejected = call(
                 ADD_MEMBER,
-                ExtFields.builder().add("node", "n4").add("raft", raft).build()));
+                ExtFields.builder().add("node", "n4").add("raft", raft).build());
 
         assertThat(rejected.code()).isEqualTo(29);
         assertThat(rejected.remark()).contains("raft");

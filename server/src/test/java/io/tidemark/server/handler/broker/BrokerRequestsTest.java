@@ -32,10 +32,9 @@ import io.tidemark.server.remoting.ClientLimit;
 import io.tidemark.server.remoting.ListenException;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.settings.LimitSettings;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,18 +43,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Claims, writes and listings of the broker plug-in. */
 class BrokerRequestsTest {
 
+    @AutoClose
     ServedStore served;
+
     BrokerSession master;
 
     @BeforeEach
     void start() throws Exception {
         served = upgraded(ServedStore.withDefaults());
         master = new BrokerSession(served, "broker-b").claimed();
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        served.close();
     }
 
     @Test

@@ -21,19 +21,20 @@ import io.tidemark.server.access.Caller;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.verdict.Takeovers;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The broker plug-in's requests of format level 5. */
 class LineageAndNoticeRequestsTest {
 
+    @AutoClose
     ServedStore served;
+
     BrokerSession master;
 
     @BeforeEach
@@ -41,11 +42,6 @@ class LineageAndNoticeRequestsTest {
         served = upgraded(ServedStore.withDefaults());
         raiseTo(FormatLevel.HISTORY);
         master = new BrokerSession(served, "broker-b").claimed();
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        served.close();
     }
 
     private void raiseTo(int level) {

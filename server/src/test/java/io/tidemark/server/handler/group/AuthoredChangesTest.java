@@ -15,46 +15,20 @@ import io.tidemark.core.protocol.QueryOffsetsResponseBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.server.audit.AuditLog;
-import io.tidemark.server.remoting.AccountSession;
+import io.tidemark.server.remoting.AccountFixture;
 import io.tidemark.server.remoting.CapturedLog;
-import io.tidemark.server.remoting.ServedStore;
-import io.tidemark.server.settings.LimitSettings;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The authors of operators' changes, and the restore that undoes them. */
-class AuthoredChangesTest {
+class AuthoredChangesTest extends AccountFixture {
 
-    @TempDir
-    Path directory;
-
+    @AutoClose
     final CapturedLog log = new CapturedLog(AuditLog.LOGGER, Level.INFO);
-    ServedStore served;
-    AccountSession ops;
-
-    @BeforeEach
-    void start() throws Exception {
-        served = AccountSession.serve(directory, LimitSettings.NONE);
-        ops = as("ops");
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        served.close();
-        log.close();
-    }
-
-    private AccountSession as(String account) throws IOException {
-        return new AccountSession(served, account);
-    }
 
     @ParameterizedTest
     @CsvSource(

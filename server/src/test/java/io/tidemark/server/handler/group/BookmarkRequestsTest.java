@@ -14,40 +14,14 @@ import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.PositionList;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.server.remoting.AccountFixture;
 import io.tidemark.server.remoting.AccountSession;
 import io.tidemark.server.remoting.ServedStore;
-import io.tidemark.server.settings.LimitSettings;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class BookmarkRequestsTest {
-
-    @TempDir
-    Path directory;
-
-    ServedStore served;
-    AccountSession ops;
-
-    @BeforeEach
-    void start() throws Exception {
-        served = AccountSession.serve(directory, LimitSettings.NONE);
-        ops = as("ops");
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        served.close();
-    }
-
-    private AccountSession as(String account) throws IOException {
-        return new AccountSession(served, account);
-    }
+class BookmarkRequestsTest extends AccountFixture {
 
     private void createBookmarks() throws Exception {
         ops.commit("orders billing 0 5", "orders payroll 0 6");

@@ -16,49 +16,26 @@ import io.tidemark.core.protocol.ListGroupsRequestHeader;
 import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.PositionList;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
-import io.tidemark.server.remoting.ServedStore;
+import io.tidemark.server.remoting.RequestFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Our requests for groups, page by page. */
-class GroupPagesTest {
+class GroupPagesTest extends RequestFixture {
 
     private static final long SEED = Long.getLong("tidemark.test.seed", 20_260_106L);
 
-    ServedStore served;
-    RawClient client;
-
-    @BeforeEach
-    void serve() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
-    }
-
-    private void commit(CommitOffsetsBody.Builder batch) throws Exception {
-        assertThat(client.call(served.commitBatch(batch)).code()).isZero();
-    }
-
     private RemotingCommand list(String after, int max, Consistency consistency) throws Exception {
-        return client.call(
-                served.request(LIST_GROUPS, new ListGroupsRequestHeader(after, max, consistency).toFields()));
+        return call(LIST_GROUPS, new ListGroupsRequestHeader(after, max, consistency).toFields());
     }
 
     private RemotingCommand describe(String group, String after, Consistency consistency) throws Exception {
-        return client.call(
-                served.request(DESCRIBE_GROUP, new DescribeGroupRequestHeader(group, after, consistency).toFields()));
+        return call(DESCRIBE_GROUP, new DescribeGroupRequestHeader(group, after, consistency).toFields());
     }
 
     private static List<String> positions(RemotingCommand response) {
@@ -138,7 +115,7 @@ class GroupPagesTest {
     @Test
     void aBadMaximumIsNamed() throws Exception {
         for (String max : List.of("0", "10001", "-1", "x", "")) {
-            RemotingCommand response = client.call(served.request(LIST_GROUPS, ExtFields.of("max", max)));
+            RemotingCommand response = call(LIST_GROUPS, ExtFields.of("max", max));
             assertThat(response.code()).as(max).isEqualTo(29);
             assertThat(response.remark()).startsWith("max=" + max + ", expected");
         }
@@ -167,9 +144,7 @@ class GroupPagesTest {
         commit(CommitOffsetsBody.builder().add("", "orders", "g1", 0, 4).add("", "orders", "g1", 2, 5));
         CommitOffsetsBody reset =
                 CommitOffsetsBody.builder().add("", "orders", "g1", 2, 1).build();
-        assertThat(client.call(served.request(RESET_OFFSETS, ExtFields.EMPTY, reset.encode()))
-                        .code())
-                .isZero();
+        assertThat(call(RESET_OFFSETS, ExtFields.EMPTY, reset.encode()).code()).isZero();
 
         GroupOffsetsBody body = GroupOffsetsBody.decode(
                 describe("g1", "", Consistency.LINEARIZABLE).body());
@@ -238,8 +213,7 @@ class GroupPagesTest {
 
     @Test
     void aBadGroupIsNamed() throws Exception {
-        assertThat(client.call(served.request(DESCRIBE_GROUP, ExtFields.EMPTY)).remark())
-                .isEqualTo("consumerGroup is missing");
+        assertThat(call(DESCRIBE_GROUP, ExtFields.EMPTY).remark()).isEqualTo("consumerGroup is missing");
         RemotingCommand bad = describe("a@b", "", Consistency.LINEARIZABLE);
         assertThat(bad.code()).isEqualTo(29);
         assertThat(bad.remark()).startsWith("consumerGroup: group has character");

@@ -11,33 +11,16 @@ import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.PositionList;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
-import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
-import io.tidemark.server.remoting.ServedStore;
+import io.tidemark.server.remoting.RequestFixture;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Our request for all positions, page by page. */
-class ListOffsetsTest {
-
-    private ServedStore served;
-    private RawClient client;
-
-    @BeforeEach
-    void serve() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
-    }
+class ListOffsetsTest extends RequestFixture {
 
     @Test
     void listsAllGroupsAndBrokersAndMarksHeldPositions() throws Exception {
@@ -47,7 +30,7 @@ class ListOffsetsTest {
                 .add("", "refunds", "audit", 0, 7));
         CommitOffsetsBody reset =
                 CommitOffsetsBody.builder().add("", "refunds", "audit", 0, 1).build();
-        assertThat(client.call(served.request(RequestCode.RESET_OFFSETS, ExtFields.EMPTY, reset.encode()))
+        assertThat(call(RequestCode.RESET_OFFSETS, ExtFields.EMPTY, reset.encode())
                         .code())
                 .isZero();
 
@@ -105,13 +88,8 @@ class ListOffsetsTest {
         assertThat(list("", Consistency.LINEARIZABLE).code()).isEqualTo(14);
     }
 
-    private void commit(CommitOffsetsBody.Builder batch) throws Exception {
-        assertThat(client.call(served.commitBatch(batch)).code()).isZero();
-    }
-
     private RemotingCommand list(String after, Consistency consistency) throws Exception {
-        return client.call(
-                served.request(RequestCode.LIST_OFFSETS, new ListOffsetsRequestHeader(after, consistency).toFields()));
+        return call(RequestCode.LIST_OFFSETS, new ListOffsetsRequestHeader(after, consistency).toFields());
     }
 
     private static List<String> positions(RemotingCommand response) {

@@ -9,9 +9,9 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.QueryOffsetsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
-import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.remoting.RequestFixture;
 import io.tidemark.server.remoting.ServedStore;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +19,6 @@ import java.util.TreeSet;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.remoting.protocol.body.ResetOffsetBody;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,34 +26,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests that change the table and are no commits: RocketMQ's, and ours. */
-class TableChangeRequestsTest {
-
-    private ServedStore served;
-    private RawClient client;
+class TableChangeRequestsTest extends RequestFixture {
 
     @BeforeEach
-    void start() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
+    void prepareStore() throws Exception {
         for (int queueId = 0; queueId < 3; queueId++) {
             client.call(served.commit(queueId, 100 + queueId));
         }
         client.call(served.commit("broker-b", 0, 7));
     }
 
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
-    }
-
     /** Fields as {@code name=value,name=value}. */
-    private RemotingCommand ask(int code, String fields) throws Exception {
+    private RemotingCommand send(int code, String fields) throws Exception {
         ExtFields.Builder builder = ExtFields.builder();
         for (String field : fields.isEmpty() ? new String[0] : fields.split(",")) {
             String[] parts = field.split("=", 2);
             builder.add(parts[0], parts[1]);
         }
-        return client.call(served.request(code, builder.build()));
+        return call(code, builder.build());
     }
 
     private String offset(String broker, int queueId) throws Exception {
@@ -67,7 +56,7 @@ class TableChangeRequestsTest {
             delimiter = '|',
             value = {"207 | groupName=group,cleanOffset=true", "215 | topic=topic"})
     void rocketMqsDeletesCoverAllBrokers(int code, String fields) throws Exception {
-        assertThat(ask(code, fields).extFields().get("changed")).isEqualTo("4");
+        assertThat(send(code, fields).extFields().get("changed")).isEqualTo("4");
         assertThat(offset("", 0)).isEqualTo("none");
         assertThat(offset("broker-b", 0)).isEqualTo("none");
     }
@@ -81,13 +70,13 @@ class TableChangeRequestsTest {
                 "314 | srcGroup=group,destGroup=other,bname=broker-a"
             })
     void defaultBrokerIsTheOnlyTargetOfTidemarkRequestsOrWhenNamed(int code, String fields) throws Exception {
-        assertThat(ask(code, fields).extFields().get("changed")).isEqualTo("3");
+        assertThat(send(code, fields).extFields().get("changed")).isEqualTo("3");
     }
 
     @Test
     void aGroupIsDeletedWithItsOffsetsFromTheNamedBroker() throws Exception {
         RemotingCommand response =
-                ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true,bname=broker-a");
+                send(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true,bname=broker-a");
 
         assertThat(response.code()).isZero();
         assertThat(response.extFields().get("changed")).isEqualTo("3");
@@ -98,13 +87,13 @@ class TableChangeRequestsTest {
     @ParameterizedTest
     @ValueSource(strings = {"groupName=group", "groupName=group,cleanOffset=false"})
     void deletingAGroupCanKeepItsOffsets(String fields) throws Exception {
-        assertThat(ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, fields).code()).isZero();
+        assertThat(send(RequestCode.DELETE_SUBSCRIPTIONGROUP, fields).code()).isZero();
         assertThat(offset("", 0)).isEqualTo("100");
     }
 
     @Test
     void topicIsDeletedFromTheNamedBroker() throws Exception {
-        assertThat(ask(RequestCode.DELETE_TOPIC_IN_BROKER, "topic=topic,bname=broker-b")
+        assertThat(send(RequestCode.DELETE_TOPIC_IN_BROKER, "topic=topic,bname=broker-b")
                         .extFields()
                         .get("changed"))
                 .isEqualTo("1");
@@ -118,16 +107,17 @@ class TableChangeRequestsTest {
         Set<String> topics = new TreeSet<>(TopicValidator.getSystemTopicSet());
         topics.add(TopicValidator.SYSTEM_TOPIC_PREFIX + "wheel_timer");
         for (String topic : topics) {
-            assertThat(ask(RequestCode.DELETE_TOPIC_IN_BROKER, "topic=" + topic).remark())
+            assertThat(send(RequestCode.DELETE_TOPIC_IN_BROKER, "topic=" + topic)
+                            .remark())
                     .startsWith("topic=" + topic + ", expected a topic that is not a RocketMQ system topic");
         }
-        assertThat(ask(RequestCode.DELETE_OFFSETS, "topic=SELF_TEST_TOPIC").code())
+        assertThat(send(RequestCode.DELETE_OFFSETS, "topic=SELF_TEST_TOPIC").code())
                 .isZero();
     }
 
     @Test
     void deleteOffsetsCoversAllBrokersOnRequest() throws Exception {
-        assertThat(ask(RequestCode.DELETE_OFFSETS, "consumerGroup=group,topic=topic,allBrokers=true")
+        assertThat(send(RequestCode.DELETE_OFFSETS, "consumerGroup=group,topic=topic,allBrokers=true")
                         .extFields()
                         .get("changed"))
                 .isEqualTo("4");
@@ -136,7 +126,7 @@ class TableChangeRequestsTest {
     @ParameterizedTest
     @ValueSource(strings = {"srcGroup=group,destGroup=other", "srcGroup=group,destGroup=other,topic=,offline=true"})
     void withoutATopicAllOfAGroupIsCloned(String fields) throws Exception {
-        RemotingCommand response = ask(RequestCode.CLONE_GROUP_OFFSET, fields);
+        RemotingCommand response = send(RequestCode.CLONE_GROUP_OFFSET, fields);
 
         assertThat(response.extFields().get("changed")).isEqualTo("4");
         ExtFields position = ExtFields.builder()
@@ -144,15 +134,13 @@ class TableChangeRequestsTest {
                 .add("topic", "topic")
                 .add("queueId", 2)
                 .build();
-        assertThat(client.call(served.request(RequestCode.QUERY_CONSUMER_OFFSET, position))
-                        .extFields()
-                        .get("offset"))
+        assertThat(call(RequestCode.QUERY_CONSUMER_OFFSET, position).extFields().get("offset"))
                 .isEqualTo("102");
     }
 
     @Test
     void resetByQueueAndOffsetRespondsInRocketMqsFormat() throws Exception {
-        RemotingCommand response = ask(
+        RemotingCommand response = send(
                 RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
                 "topic=topic,group=group,queueId=1,offset=5,timestamp=0,isForce=false");
 
@@ -166,7 +154,7 @@ class TableChangeRequestsTest {
     @ParameterizedTest
     @CsvSource({"-1, -5, 95 96 97", "-1, -101, 0 0 1", "2, 9223372036854775807, 100 101 9223372036854775807"})
     void shiftAppliesToOneQueueOrAll(int queueId, long shift, String expected) throws Exception {
-        RemotingCommand response = ask(
+        RemotingCommand response = send(
                 RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
                 "topic=topic,group=group,queueId=%d,shift=%d".formatted(queueId, shift));
 
@@ -182,7 +170,7 @@ class TableChangeRequestsTest {
                 "topic=topic,group=group,queueId=-1,offset=5",
             })
     void aResetByTimeIsRejectedWithTheReason(String fields) throws Exception {
-        RemotingCommand response = ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields);
+        RemotingCommand response = send(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields);
 
         assertThat(response.code()).isEqualTo(1);
         assertThat(response.remark()).contains("no messages").contains("queueId and offset");
@@ -200,7 +188,7 @@ class TableChangeRequestsTest {
         }
         assertThat(client.call(served.commitBatch(queues)).code()).isZero();
 
-        RemotingCommand response = ask(
+        RemotingCommand response = send(
                 RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
                 "topic=%s,group=group,bname=%s,shift=-1".formatted(topic, "b".repeat(127)));
 
@@ -210,14 +198,14 @@ class TableChangeRequestsTest {
 
     @Test
     void shiftOfAMissingPositionIsRejected() throws Exception {
-        assertThat(ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "topic=topic,group=nobody,shift=1")
+        assertThat(send(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "topic=topic,group=nobody,shift=1")
                         .remark())
                 .isEqualTo("No queues to reset.");
     }
 
     @Test
     void heldPositionRejectsCommitsUntilAConsumerReadsIt() throws Exception {
-        ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "topic=topic,group=group,queueId=0,offset=5");
+        send(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "topic=topic,group=group,queueId=0,offset=5");
 
         RemotingCommand single = client.call(served.commit(0, 101));
         RemotingCommand batch =
@@ -236,15 +224,15 @@ class TableChangeRequestsTest {
 
     @Test
     void readWithoutTakeOverKeepsTheHold() throws Exception {
-        ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "topic=topic,group=group,queueId=0,offset=5");
+        send(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "topic=topic,group=group,queueId=0,offset=5");
 
-        ask(RequestCode.QUERY_CONSUMER_OFFSET, "topic=topic,consumerGroup=group,queueId=0,takeOver=false");
+        send(RequestCode.QUERY_CONSUMER_OFFSET, "topic=topic,consumerGroup=group,queueId=0,takeOver=false");
         byte[] body =
                 QueryOffsetsBody.builder().add("", "topic", "group", 0).build().encode();
-        client.call(served.request(RequestCode.QUERY_OFFSETS, ExtFields.EMPTY, body));
+        call(RequestCode.QUERY_OFFSETS, ExtFields.EMPTY, body);
         assertThat(served.store.held()).isEqualTo(1);
 
-        client.call(served.request(RequestCode.QUERY_OFFSETS, ExtFields.of("takeOver", "true"), body));
+        call(RequestCode.QUERY_OFFSETS, ExtFields.of("takeOver", "true"), body);
         assertThat(served.store.held()).isZero();
     }
 
@@ -256,7 +244,7 @@ class TableChangeRequestsTest {
                 .build()
                 .encode();
 
-        RemotingCommand response = client.call(served.request(RequestCode.RESET_OFFSETS, ExtFields.EMPTY, body));
+        RemotingCommand response = call(RequestCode.RESET_OFFSETS, ExtFields.EMPTY, body);
 
         assertThat(response.extFields().get("changed")).isEqualTo("2");
         assertThat(offset("broker-b", 0)).isEqualTo("2");
@@ -265,12 +253,12 @@ class TableChangeRequestsTest {
 
     @Test
     void aSnapshotIsWrittenWhenEitherRequestAsksForIt() throws Exception {
-        assertThat(ask(RequestCode.WRITE_SNAPSHOT, "").extFields().get("revision"))
+        assertThat(send(RequestCode.WRITE_SNAPSHOT, "").extFields().get("revision"))
                 .isEqualTo("4");
-        assertThat(ask(RequestCode.EXPORT_ROCKSDB_CONFIG_TO_JSON, "configType=topics;consumerOffsets")
+        assertThat(send(RequestCode.EXPORT_ROCKSDB_CONFIG_TO_JSON, "configType=topics;consumerOffsets")
                         .code())
                 .isZero();
-        assertThat(ask(RequestCode.EXPORT_ROCKSDB_CONFIG_TO_JSON, "configType=topics")
+        assertThat(send(RequestCode.EXPORT_ROCKSDB_CONFIG_TO_JSON, "configType=topics")
                         .remark())
                 .contains("configType=topics, expected a list that includes consumerOffsets");
     }
@@ -307,7 +295,7 @@ class TableChangeRequestsTest {
     void aBadFieldIsNamedAndNothingIsDone(int code, String fields, String field) throws Exception {
         int asked = served.store.asked();
 
-        RemotingCommand response = ask(code, fields);
+        RemotingCommand response = send(code, fields);
 
         assertThat(response.code()).as("%s", response).isEqualTo(29);
         assertThat(response.remark()).startsWith(field);
@@ -318,7 +306,7 @@ class TableChangeRequestsTest {
     void storeRejectionIsReportedByKind() throws Exception {
         served.store.failWith(new StoreFailure(FailureKind.OUTCOME_UNKNOWN, "nobody knows"));
 
-        RemotingCommand response = ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true");
+        RemotingCommand response = send(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true");
 
         assertThat(response.code()).isEqualTo(4001);
         assertThat(response.extFields().get("errorKind")).isEqualTo("OUTCOME_UNKNOWN");

@@ -23,50 +23,31 @@ import io.tidemark.raft.history.HistoryRange;
 import io.tidemark.raft.history.HistorySample;
 import io.tidemark.raft.history.KnownOffset;
 import io.tidemark.server.audit.AuditLog;
+import io.tidemark.server.remoting.AccountFixture;
 import io.tidemark.server.remoting.AccountSession;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.CapturedLog;
 import io.tidemark.server.remoting.ScriptedHistory;
-import io.tidemark.server.remoting.ServedStore;
-import io.tidemark.server.settings.LimitSettings;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class HistoryRequestsTest {
+class HistoryRequestsTest extends AccountFixture {
 
     private static final PositionKey BILLING = PositionKey.of("b", "orders", "billing", 3);
     private static final PositionKey PAYROLL = PositionKey.of("", "salaries", "payroll", 0);
 
-    @TempDir
-    Path directory;
-
+    @AutoClose
     final CapturedLog log = new CapturedLog(AuditLog.LOGGER, Level.INFO);
+
     final ScriptedHistory history = new ScriptedHistory();
-    ServedStore served;
-    AccountSession ops;
 
     @BeforeEach
-    void start() throws Exception {
-        served = AccountSession.serve(directory, LimitSettings.NONE);
+    void prepareStore() {
         served.store.historyIs(history);
-        ops = as("ops");
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        served.close();
-        log.close();
-    }
-
-    private AccountSession as(String account) throws IOException {
-        return new AccountSession(served, account);
     }
 
     private static HistoryEvent event(long revision, boolean truncated, PositionKey... keys) {

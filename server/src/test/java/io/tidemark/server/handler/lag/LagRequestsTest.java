@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.ErrorKind;
-import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.lag.GroupLagBody;
@@ -25,14 +24,13 @@ import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.remoting.protocol.admin.ConsumeStats;
 import org.apache.rocketmq.remoting.protocol.body.ConsumeStatsList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,7 +47,9 @@ class LagRequestsTest {
                     "orders@stuck", new LaggingRow(60_000, List.of(waiting(1, 90))),
                     "orders@gone", new LaggingRow(QueueReportBody.NONE, List.of(waiting(0, 20)))));
 
+    @AutoClose
     private final ServedStore served = BrokerSession.upgraded(ServedStore.withDefaults());
+
     private final BrokerSession broker = new BrokerSession(served, REPORTING).claimed();
 
     LagRequestsTest() throws Exception {
@@ -61,11 +61,6 @@ class LagRequestsTest {
                 position(REPORTING, "orders", "current", 0, 100),
                 position("", "bills", "unreported", 0, 5)));
         succeeded(report(broker.currentClaim().token(), REPORT.encode()));
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        served.close();
     }
 
     private static Backlog waiting(int queueId, long offset) {
@@ -83,11 +78,7 @@ class LagRequestsTest {
 
     /** @param fields each as {@code name=value}, separated by spaces */
     private RemotingCommand call(int code, String fields) throws Exception {
-        ExtFields.Builder builder = ExtFields.builder();
-        for (String field : fields.split(" ", -1)) {
-            builder.add(field.substring(0, field.indexOf('=')), field.substring(field.indexOf('=') + 1));
-        }
-        return broker.call(code, builder.build(), new byte[0]);
+        return broker.call(code, ServedStore.parseFields(fields), new byte[0]);
     }
 
     private GroupLagListBody list(String fields) throws Exception {

@@ -11,28 +11,12 @@ import io.tidemark.core.protocol.QueryOffsetsBody;
 import io.tidemark.core.protocol.QueryOffsetsResponseBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.failover.wire.CountedBatch;
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.server.remoting.RequestFixture;
 import io.tidemark.server.remoting.ServedStore;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Our requests that commit and read many positions at once. */
-class BatchRequestsTest {
-
-    private ServedStore served;
-    private RawClient client;
-
-    @BeforeEach
-    void serve() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
-    }
+class BatchRequestsTest extends RequestFixture {
 
     @Test
     void aBatchIsCommittedAtOneRevisionAndReadAtOne() throws Exception {
@@ -46,8 +30,8 @@ class BatchRequestsTest {
                 .add("broker-b", "topic", "group", 0)
                 .build()
                 .encode();
-        RemotingCommand read = client.call(served.request(QUERY_OFFSETS, ExtFields.EMPTY, query));
-        RemotingCommand stale = client.call(served.request(QUERY_OFFSETS, Consistency.STALE.toFields(), query));
+        RemotingCommand read = call(QUERY_OFFSETS, ExtFields.EMPTY, query);
+        RemotingCommand stale = call(QUERY_OFFSETS, Consistency.STALE.toFields(), query);
 
         assertThat(committed.code()).isZero();
         assertThat(committed.extFields()).isEqualTo(ExtFields.of("revision", "1"));
@@ -76,11 +60,10 @@ class BatchRequestsTest {
 
     @Test
     void aBatchBeyondItsBoundsIsRejectedWholeByName() throws Exception {
-        RemotingCommand tooManyBytes = client.call(served.request(COMMIT_OFFSETS, ExtFields.EMPTY, new byte[2 << 20]));
-        RemotingCommand tooMany =
-                client.call(served.request(COMMIT_OFFSETS, ExtFields.EMPTY, CountedBatch.of(100_000)));
-        RemotingCommand garbage = client.call(served.request(COMMIT_OFFSETS, ExtFields.EMPTY, new byte[] {1, 2, 3}));
-        RemotingCommand tooManyAsked = client.call(served.request(QUERY_OFFSETS, ExtFields.EMPTY, new byte[2 << 20]));
+        RemotingCommand tooManyBytes = call(COMMIT_OFFSETS, ExtFields.EMPTY, new byte[2 << 20]);
+        RemotingCommand tooMany = call(COMMIT_OFFSETS, ExtFields.EMPTY, CountedBatch.of(100_000));
+        RemotingCommand garbage = call(COMMIT_OFFSETS, ExtFields.EMPTY, new byte[] {1, 2, 3});
+        RemotingCommand tooManyAsked = call(QUERY_OFFSETS, ExtFields.EMPTY, new byte[2 << 20]);
 
         assertThat(tooManyBytes.code()).isEqualTo(29);
         assertThat(tooManyBytes.remark()).contains("body");

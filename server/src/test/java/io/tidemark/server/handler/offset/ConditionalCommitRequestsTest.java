@@ -15,43 +15,18 @@ import io.tidemark.core.protocol.GroupClaimResponseHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.WatchResponseHeader;
+import io.tidemark.server.remoting.AccountFixture;
 import io.tidemark.server.remoting.AccountSession;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.settings.LimitSettings;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Conditional commits, groups' claims and the group watch. */
-class ConditionalCommitRequestsTest {
-
-    @TempDir
-    Path directory;
-
-    ServedStore served;
-    AccountSession ops;
-
-    @BeforeEach
-    void start() throws Exception {
-        served = AccountSession.serve(directory, LimitSettings.NONE);
-        ops = as("ops");
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        served.close();
-    }
-
-    private AccountSession as(String account) throws IOException {
-        return new AccountSession(served, account);
-    }
+class ConditionalCommitRequestsTest extends AccountFixture {
 
     private static RemotingCommand commitIf(AccountSession session, String fields, String position, long condition)
             throws Exception {

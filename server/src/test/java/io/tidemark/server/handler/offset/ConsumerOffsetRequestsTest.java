@@ -10,33 +10,17 @@ import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.SerializeType;
-import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.ReadConsistency;
+import io.tidemark.server.remoting.RequestFixture;
 import io.tidemark.server.remoting.ServedStore;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** RocketMQ's own requests for offsets: to commit one, to read one, and to read all of a broker. */
-class ConsumerOffsetRequestsTest {
-
-    private ServedStore served;
-    private RawClient client;
-
-    @BeforeEach
-    void serve() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
-    }
+class ConsumerOffsetRequestsTest extends RequestFixture {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
@@ -81,8 +65,7 @@ class ConsumerOffsetRequestsTest {
                 .add("setZeroIfNotFound", "true")
                 .build();
 
-        assertThat(client.call(served.request(QUERY_CONSUMER_OFFSET, fields)).code())
-                .isEqualTo(22);
+        assertThat(call(QUERY_CONSUMER_OFFSET, fields).code()).isEqualTo(22);
     }
 
     @Test
@@ -113,7 +96,7 @@ class ConsumerOffsetRequestsTest {
         client.call(served.commit(3, 7));
         client.call(served.commit("broker-b", 0, 9));
 
-        RemotingCommand all = client.call(served.request(GET_ALL_CONSUMER_OFFSET, ExtFields.EMPTY));
+        RemotingCommand all = call(GET_ALL_CONSUMER_OFFSET, ExtFields.EMPTY);
 
         assertThat(all.code()).isZero();
         assertThat(all.extFields()).isEqualTo(ExtFields.of("revision", "2"));
@@ -126,11 +109,10 @@ class ConsumerOffsetRequestsTest {
 
     @Test
     void theWholeTableIsReadStaleOnRequestAndLabelledSo() throws Exception {
-        RemotingCommand nothing = client.call(served.request(GET_ALL_CONSUMER_OFFSET, Consistency.STALE.toFields()));
+        RemotingCommand nothing = call(GET_ALL_CONSUMER_OFFSET, Consistency.STALE.toFields());
         client.call(served.commit(3, 7));
-        RemotingCommand all = client.call(served.request(GET_ALL_CONSUMER_OFFSET, Consistency.STALE.toFields()));
-        RemotingCommand neither =
-                client.call(served.request(GET_ALL_CONSUMER_OFFSET, ExtFields.of("consistency", "quick")));
+        RemotingCommand all = call(GET_ALL_CONSUMER_OFFSET, Consistency.STALE.toFields());
+        RemotingCommand neither = call(GET_ALL_CONSUMER_OFFSET, ExtFields.of("consistency", "quick"));
 
         assertThat(nothing.code()).isEqualTo(1);
         assertThat(nothing.extFields().get("stale")).isEqualTo("true");
@@ -146,7 +128,7 @@ class ConsumerOffsetRequestsTest {
     void emptyTableIsRejectedWithRocketMqsRemark() throws Exception {
         client.call(served.commit("broker-b", 0, 9));
 
-        RemotingCommand all = client.call(served.request(GET_ALL_CONSUMER_OFFSET, ExtFields.EMPTY));
+        RemotingCommand all = call(GET_ALL_CONSUMER_OFFSET, ExtFields.EMPTY);
 
         assertThat(all.code()).isEqualTo(1);
         assertThat(all.remark()).isEqualTo("No consumer offset in this broker");
@@ -170,7 +152,7 @@ class ConsumerOffsetRequestsTest {
         "bname, bname, a@b",
     })
     void aBadFieldIsNamedAndTheConnectionStaysUsable(String field, String named, String value) throws Exception {
-        RemotingCommand response = client.call(served.request(UPDATE_CONSUMER_OFFSET, fieldsWith(field, value)));
+        RemotingCommand response = call(UPDATE_CONSUMER_OFFSET, fieldsWith(field, value));
 
         assertThat(response.code()).isEqualTo(29);
         assertThat(response.remark()).contains(named);

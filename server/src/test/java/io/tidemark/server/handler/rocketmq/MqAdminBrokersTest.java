@@ -7,12 +7,11 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.lag.QueueReportBody;
-import io.tidemark.failover.wire.RawClient;
 import io.tidemark.failover.wire.WireRequests;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.MqAdmin;
-import io.tidemark.server.remoting.ServedStore;
+import io.tidemark.server.remoting.RequestFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,25 +19,20 @@ import org.apache.rocketmq.tools.command.consumer.ConsumerProgressSubCommand;
 import org.apache.rocketmq.tools.command.consumer.DeleteSubscriptionGroupCommand;
 import org.apache.rocketmq.tools.command.offset.CloneGroupOffsetCommand;
 import org.apache.rocketmq.tools.command.topic.DeleteTopicSubCommand;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** RocketMQ's {@code mqadmin} covers the positions of all brokers. */
-class MqAdminBrokersTest {
+class MqAdminBrokersTest extends RequestFixture {
 
     private static final List<String> ALL_FOUR = List.of("10", "11", "20", "21");
     private static final List<String> NONE = List.of("none", "none", "none", "none");
 
     private final WireRequests requests = new WireRequests();
-    private ServedStore served;
-    private RawClient client;
     private String address;
 
     @BeforeEach
-    void serve() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
+    void prepareStore() throws Exception {
         address = "127.0.0.1:" + served.listener.address().getPort();
         served.store.statusIs(new StoreStatus(
                 "n1",
@@ -57,11 +51,6 @@ class MqAdminBrokersTest {
                 new Position(PositionKey.of("broker-b", "orders", "billing", 1), 21),
                 new Position(PositionKey.of("broker-c", "bills", "billing", 0), 30),
                 new Position(PositionKey.of("broker-c", "bills", "remote", 0), 40)));
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
     }
 
     @Test

@@ -15,12 +15,11 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.protocol.CommitOffsetsBody;
-import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.StoreStatus;
+import io.tidemark.server.remoting.RequestFixture;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.request.BrokerNames;
 import java.util.List;
@@ -33,14 +32,13 @@ import org.apache.rocketmq.remoting.protocol.body.TopicList;
 import org.apache.rocketmq.remoting.protocol.route.BrokerData;
 import org.apache.rocketmq.remoting.protocol.route.QueueData;
 import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a node's responses as name server and broker, decoded with RocketMQ's classes. */
-class NameServerTest {
+class NameServerTest extends RequestFixture {
 
     private static final StoreStatus.Member N1 = new StoreStatus.Member("n1", "h1:10912", true, "h1:10911");
     private static final StoreStatus.Member N2 = new StoreStatus.Member("n2", "h2:10912", true, "h2:10911");
@@ -48,19 +46,9 @@ class NameServerTest {
     private static final StoreStatus.Member UNHEARD = new StoreStatus.Member("h4:10912", "h4:10912", true, "");
     private static final StoreStatus.Member LEARNER = new StoreStatus.Member("n5", "h5:10912", false, "h5:10911");
 
-    ServedStore served;
-    RawClient client;
-
     @BeforeEach
-    void serve() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
+    void prepareStore() throws Exception {
         served.store.statusIs(status("n2", "h2:10911", N1, N2, N3, UNHEARD, LEARNER));
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
     }
 
     private static StoreStatus status(String leader, String leaderClient, StoreStatus.Member... members) {
@@ -76,14 +64,6 @@ class NameServerTest {
                 List.of());
     }
 
-    private RemotingCommand ask(int code, String... namesAndValues) throws Exception {
-        ExtFields.Builder fields = ExtFields.builder();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            fields.add(namesAndValues[i], namesAndValues[i + 1]);
-        }
-        return client.call(served.request(code, fields.build()));
-    }
-
     private TopicRouteData route(String topic) throws Exception {
         RemotingCommand response = ask(GET_ROUTEINFO_BY_TOPIC, "topic", topic);
         assertThat(response.code()).as(response.remark()).isZero();
@@ -94,10 +74,6 @@ class NameServerTest {
         QueueData queues = route(topic).getQueueDatas().get(0);
         assertThat(queues.getWriteQueueNums()).isEqualTo(queues.getReadQueueNums());
         return queues.getReadQueueNums();
-    }
-
-    private void commit(CommitOffsetsBody.Builder batch) throws Exception {
-        assertThat(client.call(served.commitBatch(batch)).code()).isZero();
     }
 
     @Test

@@ -15,13 +15,10 @@ import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.ReadConsistency;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.remoting.RequestFixture;
 import io.tidemark.server.remoting.ServedStore;
-import io.tidemark.server.settings.LimitSettings;
-import io.tidemark.server.settings.ListenSettings;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.rocketmq.common.message.MessageQueue;
@@ -31,22 +28,16 @@ import org.apache.rocketmq.remoting.protocol.body.ConsumeStatsList;
 import org.apache.rocketmq.remoting.protocol.body.GroupList;
 import org.apache.rocketmq.remoting.protocol.body.QueryCorrectionOffsetBody;
 import org.apache.rocketmq.remoting.protocol.body.TopicList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What RocketMQ's tools ask a broker about its groups; read as RocketMQ's classes read it. */
-class ToolQueriesTest {
-
-    ServedStore served;
-    RawClient client;
+class ToolQueriesTest extends RequestFixture {
 
     @BeforeEach
-    void serve() throws Exception {
-        served = ServedStore.withDefaults();
-        client = served.connect();
+    void prepareStore() throws Exception {
         assertThat(client.call(served.commitBatch(CommitOffsetsBody.builder()
                                 .add("", "orders", "g1", 0, 10)
                                 .add("", "orders", "g1", 1, 11)
@@ -58,19 +49,6 @@ class ToolQueriesTest {
                                 .add("broker-b", "orders", "g3", 0, 77)))
                         .code())
                 .isZero();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        served.close();
-    }
-
-    private RemotingCommand ask(int code, String... namesAndValues) throws Exception {
-        ExtFields.Builder fields = ExtFields.builder();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            fields.add(namesAndValues[i], namesAndValues[i + 1]);
-        }
-        return client.call(served.request(code, fields.build()));
     }
 
     private <T> T read(Class<T> type, int code, String... namesAndValues) throws Exception {
@@ -227,7 +205,7 @@ class ToolQueriesTest {
                     fields.add(name, value);
                 }
             }
-            RemotingCommand response = client.call(served.request(code, fields.build()));
+            RemotingCommand response = call(code, fields.build());
 
             assertThat(response.code()).isEqualTo(29);
             assertThat(response.remark()).startsWith(field);
@@ -251,25 +229,11 @@ class ToolQueriesTest {
 
     @Test
     void statsThatDoNotFitAFrameAreRejectedAndNeverCut() throws Exception {
-        ListenSettings small = new ListenSettings(
-                "127.0.0.1",
-                0,
-                10,
-                LimitSettings.NONE,
-                Duration.ofMinutes(2),
-                100,
-                8 << 20,
-                65_536,
-                64 << 20,
-                1 << 20,
-                1 << 19,
-                1,
-                Optional.empty());
         CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
         for (int i = 0; i < 1_000; i++) {
             batch.add("", "topic", "group", i, i);
         }
-        try (ServedStore bounded = new ServedStore(small)) {
+        try (ServedStore bounded = new ServedStore(ServedStore.smallFrames())) {
             RawClient other = bounded.connect();
             assertThat(other.call(bounded.commitBatch(batch)).code()).isZero();
 

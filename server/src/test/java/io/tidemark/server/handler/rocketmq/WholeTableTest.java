@@ -8,10 +8,6 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.failover.wire.RawClient;
 import io.tidemark.server.remoting.ServedStore;
-import io.tidemark.server.settings.LimitSettings;
-import io.tidemark.server.settings.ListenSettings;
-import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Request 43 at its bounds. */
@@ -19,25 +15,11 @@ class WholeTableTest {
 
     @Test
     void aTableBeyondOneFrameIsRejectedAndNeverCut() throws Exception {
-        ListenSettings small = new ListenSettings(
-                "127.0.0.1",
-                0,
-                10,
-                LimitSettings.NONE,
-                Duration.ofMinutes(2),
-                100,
-                8 << 20,
-                65_536,
-                64 << 20,
-                1 << 20,
-                1 << 19,
-                1,
-                Optional.empty());
         CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
         for (int i = 0; i < 6_000; i++) {
             batch.add("", "topic", "group", i, 1_000_000_000L + i);
         }
-        try (ServedStore served = new ServedStore(small)) {
+        try (ServedStore served = new ServedStore(ServedStore.smallFrames())) {
             RawClient client = served.connect();
             assertThat(client.call(served.commitBatch(batch)).code()).isZero();
 
