@@ -23,8 +23,9 @@ class AccountArgumentsTest {
     void everyRequestOfACommandIsSigned() throws IOException {
         Path secret = secret("rw-------");
         try (TableNode node = new TableNode()) {
-            CommandRun result = run("offsets set --group g --topic t --queue 0 --offset 1 --execute --access-key ops"
-                    + " --secret-key-file " + secret + " --server " + node.address());
+            CommandRun result =
+                    node.run("offsets set --group g --topic t --queue 0 --offset 1 --execute --access-key ops"
+                            + " --secret-key-file " + secret);
 
             assertThat(result.exitCode()).as(result.err()).isZero();
             assertThat(node.requests()).isNotEmpty().allSatisfy(request -> {
@@ -58,7 +59,7 @@ class AccountArgumentsTest {
     void byteOrderMarkIsNotPartOfTheSecret() throws IOException {
         Path secret = Files.writeString(secret("rw-------"), "\uFEFF" + SECRET + "\r\n");
         try (TableNode node = new TableNode()) {
-            run("member list --access-key ops --secret-key-file " + secret + " --server " + node.address());
+            node.run("member list --access-key ops --secret-key-file " + secret);
 
             assertThat(node.requests()).isNotEmpty().allMatch(new RequestSigner(SECRET)::hasSigned);
         }

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,15 +29,11 @@ class AffectedBrokersTest {
 
     private static final String RESET = "offsets reset --group billing --topic orders --to-offset 0 --execute";
 
+    @AutoClose
     private final TableNode node = new TableNode()
             .with("", "orders", "billing", 0, 100)
             .with("broker-b", "orders", "billing", 0, 50)
             .with("broker-c", "orders", "billing", 0, 50);
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
 
     private static Broker broker(String name, boolean attached) {
         return new Broker(name, name.equals(TableNode.BROKER), attached, "10.0.0.7:10911", 1, false, 41, 0, 0, 0);

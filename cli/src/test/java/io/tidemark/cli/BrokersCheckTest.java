@@ -8,22 +8,17 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class BrokersCheckTest {
+    @AutoClose
     private final TableNode node = new TableNode();
 
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
-
     private CommandRun command(String words) {
-        return CommandRun.run("brokers " + words + " --server " + node.address());
+        return node.run("brokers " + words);
     }
 
     private static BrokerVerdict broker(Verdict verdict, String state, long ageMillis) {

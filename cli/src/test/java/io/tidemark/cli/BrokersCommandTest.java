@@ -1,6 +1,5 @@
 package io.tidemark.cli;
 
-import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
@@ -10,9 +9,8 @@ import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RequestCode;
-import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class BrokersCommandTest {
@@ -24,15 +22,11 @@ class BrokersCommandTest {
     private static final Broker DETACHED =
             new Broker("broker-b", false, false, "10.0.0.8:10911", 0, true, 57, 90_000, 4, 2);
 
+    @AutoClose
     private final TableNode node = new TableNode();
 
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
-
     private CommandRun command(String words) {
-        return run("brokers " + words + " --server " + node.address());
+        return node.run("brokers " + words);
     }
 
     @Test

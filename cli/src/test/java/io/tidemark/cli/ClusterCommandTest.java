@@ -9,19 +9,15 @@ import io.tidemark.core.protocol.RequestCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ClusterCommandTest {
 
     private static final String NOBODY = "127.0.0.1:1";
 
+    @AutoClose
     private final TableNode node = new TableNode().with("", "orders", "billing", 0, 100);
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
 
     @Test
     void statusShowsRespondingSilentAndUnqueriedNodes() {
@@ -46,7 +42,7 @@ class ClusterCommandTest {
             other.runsVersion("7.1.0");
             node.knowsOtherAt(other.address());
 
-            assertThat(run("cluster status --server " + node.address()).rows().get(2))
+            assertThat(node.run("cluster status").rows().get(2))
                     .endsWith(other.address() + " 2 100 0 00000000000000ff 7.1.0");
         }
     }
@@ -55,7 +51,7 @@ class ClusterCommandTest {
     void statusWithOneAddressShowsAStoppedMemberAsDown() {
         node.knowsOtherAt(NOBODY);
 
-        assertThat(run("cluster status --server " + node.address()).rows())
+        assertThat(node.run("cluster status").rows())
                 .hasSize(3)
                 .last()
                 .asString()
@@ -109,21 +105,15 @@ class ClusterCommandTest {
     void statusWaitsForASlowNodeAsLongAsTheResponseTimeoutAllows() {
         node.reportsStatusAfter(Duration.ofMillis(2_500));
 
-        assertThat(run("cluster status --answer-timeout 60 --server " + node.address())
-                        .out())
-                .contains("LEADER");
-        assertThat(run("cluster status --answer-timeout 1 --server " + node.address())
-                        .out())
-                .contains("DOWN");
+        assertThat(node.run("cluster status --answer-timeout 60").out()).contains("LEADER");
+        assertThat(node.run("cluster status --answer-timeout 1").out()).contains("DOWN");
     }
 
     @Test
     void longResponseTimeoutLetsOtherCommandsFindASlowNode() {
         node.reportsStatusAfter(Duration.ofMillis(1_200));
 
-        assertThat(run("groups list --answer-timeout 30 --server " + node.address())
-                        .out())
-                .contains("billing");
+        assertThat(node.run("groups list --answer-timeout 30").out()).contains("billing");
     }
 
     /** Consumers that ask such a node skip what they have not read. */
@@ -141,18 +131,18 @@ class ClusterCommandTest {
 
     @Test
     void snapshotAsksEveryNodeAndPrintsTheRevision() {
-        CommandRun result = run("snapshot --output csv --server " + node.address());
+        CommandRun result = node.run("snapshot --output csv");
 
         assertThat(result)
                 .isEqualTo(new CommandRun(0, "name,client,revision,problem\nn1," + node.address() + ",100,\n", ""));
         assertThat(node.requests(RequestCode.WRITE_SNAPSHOT)).isEqualTo(1);
-        assertThat(run("snapshot n1 --server " + node.address()).exitCode()).isZero();
+        assertThat(node.run("snapshot n1").exitCode()).isZero();
     }
 
     @Test
     void rejectedSnapshotIsReported() {
         node.fail(RequestCode.WRITE_SNAPSHOT, 0, ErrorKind.REFUSED);
-        CommandRun result = run("snapshot --server " + node.address());
+        CommandRun result = node.run("snapshot");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(result.out()).contains("as the test wants");
@@ -169,7 +159,7 @@ class ClusterCommandTest {
 
     @Test
     void snapshotOfAnUnknownNodeIsRejected() {
-        CommandRun result = run("snapshot n7 --server " + node.address());
+        CommandRun result = node.run("snapshot n7");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(result.err()).contains("no node n7").contains("--server");

@@ -38,8 +38,8 @@ class CommandLineTest {
     void eachErrorHasItsExitCodeAndARemedy(ErrorKind kind, int exitCode, String advice) throws IOException {
         try (TableNode node = new TableNode()) {
             node.fail(RequestCode.COMMIT_OFFSETS, 0, kind);
-            CommandRun result = run("offsets set --group g --topic t --queue 0 --offset 1 --execute --answer-timeout 1"
-                    + " --server " + node.address());
+            CommandRun result =
+                    node.run("offsets set --group g --topic t --queue 0 --offset 1 --execute --answer-timeout 1");
 
             assertThat(result.exitCode()).isEqualTo(exitCode);
             assertThat(result.err()).contains("as the test wants").contains(advice);

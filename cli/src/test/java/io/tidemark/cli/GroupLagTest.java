@@ -10,11 +10,10 @@ import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,17 +28,9 @@ class GroupLagTest {
     private static final GroupLagSummary AUDIT =
             new GroupLagSummary("audit", 1, 1, 1, 0, 0, GroupStatus.IDLE, null, null, 1, LagSeries.EMPTY);
 
+    @AutoClose
     private final TableNode node =
             new TableNode().with("", "orders", "billing", 0, 1_000).with("", "orders", "billing", 1, 100);
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
-
-    private CommandRun command(String line) {
-        return CommandRun.run(line + " --server " + node.address());
-    }
 
     private void reportsLag() {
         List<GroupLagBody.Position> positions = List.of(
@@ -76,12 +67,12 @@ class GroupLagTest {
     void listAppendsStatusAndLagToTheOlderColumns() {
         reportsLag();
 
-        assertThat(command("groups list -o csv").out()).isEqualTo("""
+        assertThat(node.run("groups list -o csv").out()).isEqualTo("""
                 group,topics,positions,brokers,moved,committed,status,lag,lagMillis,consumers,deadLetters,deadLettersPerMinute,expired,unknownMillis,causes,stranded
                 audit,1,1,1,,,IDLE,,,,,,,,,
                 billing,1,2,1,2026-01-01T00:00:00Z,2026-01-01T00:00:00Z,STALLED,900,725000,,,,,,,
                 """);
-        assertThat(command("groups list --status stalled,stopped").rows())
+        assertThat(node.run("groups list --status stalled,stopped").rows())
                 .hasSize(2)
                 .last()
                 .asString()
@@ -120,11 +111,11 @@ class GroupLagTest {
                 group("c", GroupStatus.OK, null, null, 40));
         node.serves(RequestCode.LIST_GROUP_LAG, request -> new GroupLagListBody(groups, Map.of(), "").encode());
 
-        assertThat(command("groups list --status unknown").rows().stream().skip(1))
+        assertThat(node.run("groups list --status unknown").rows().stream().skip(1))
                 .containsExactly("a 1 1 1 - - unknown (was STALLED) - - - 200", "b 1 1 1 - - unknown - - - 200");
-        assertThat(command("groups list --status ok").rows().stream().skip(1))
+        assertThat(node.run("groups list --status ok").rows().stream().skip(1))
                 .containsExactly("c 1 1 1 - - OK, but dead letters - - - 200");
-        assertThat(command("groups list -o csv").out()).contains("a,1,1,1,,,STALLED,,,,200,0,0,25000");
+        assertThat(node.run("groups list -o csv").out()).contains("a,1,1,1,,,STALLED,,,,200,0,0,25000");
     }
 
     @Test
@@ -135,7 +126,7 @@ class GroupLagTest {
                 group("billing", GroupStatus.OK, null, null, 40), List.of(), Map.of(), "", 0, List.of(unread));
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());
 
-        assertThat(command("groups describe billing").err())
+        assertThat(node.run("groups describe billing").err())
                 .contains("is OK, but dead letters", "200 messages, lately 40 per minute", "orders queue 2 (lag 20)");
     }
 
@@ -143,7 +134,7 @@ class GroupLagTest {
     void listPassesItsFilterToTheNode() {
         reportsLag();
 
-        command("groups list --topic orders --broker broker-b --status stalled --idle 2m --sort lag");
+        node.run("groups list --topic orders --broker broker-b --status stalled --idle 2m --sort lag");
 
         assertThat(node.fields(RequestCode.LIST_GROUP_LAG))
                 .singleElement()
@@ -156,7 +147,7 @@ class GroupLagTest {
     void describeAndGetShowWhenEachPositionMoved() {
         reportsLag();
 
-        CommandRun result = command("groups describe billing --sort lag");
+        CommandRun result = node.run("groups describe billing --sort lag");
 
         assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.DONE);
         assertThat(result.rows())
@@ -169,15 +160,15 @@ class GroupLagTest {
                         "billing is STALLED, with a lag of 900 messages and 12m5s.",
                         "consumer w\\u202e1 at 10.0.0.9:5000",
                         "offsets reset --group billing --topic orders --queue 1 --to-offset 101");
-        assertThat(command("groups describe billing --status ok").rows()).hasSize(2);
-        assertThat(command("offsets get --group billing").rows())
+        assertThat(node.run("groups describe billing --status ok").rows()).hasSize(2);
+        assertThat(node.run("offsets get --group billing").rows())
                 .contains("- orders billing 1 100 no 2025-12-31T23:59:00Z 2026-01-01T00:00:01Z 100");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"groups list --status stalled", "groups describe billing --sort lag"})
     void anOlderNodeDoesNotSilentlyIgnoreAFilter(String line) {
-        CommandRun result = command(line);
+        CommandRun result = node.run(line);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(result.out()).isEmpty();
@@ -190,11 +181,11 @@ class GroupLagTest {
         node.lists(new Broker(TableNode.BROKER, true, true, node.address(), 1, false, 41, 0, 0, 0));
         String reset = "offsets reset --group billing --topic orders --to-offset ";
 
-        assertThat(command(reset + 49).err())
+        assertThat(node.run(reset + 49).err())
                 .containsOnlyOnce("Warning")
                 .contains("queue 0 is before the queue's start, 50");
-        assertThat(command(reset + 1_001).err()).contains("queue 1 is past the queue's end, 1000");
-        assertThat(command(reset + 1_000).err()).doesNotContain("Warning");
+        assertThat(node.run(reset + 1_001).err()).contains("queue 1 is past the queue's end, 1000");
+        assertThat(node.run(reset + 1_000).err()).doesNotContain("Warning");
     }
 
     private void reportsQueue(long offset, boolean held, GroupStatus status, @Nullable String cause) {
@@ -220,16 +211,16 @@ class GroupLagTest {
     void describeExplainsACauseAndOffersNoSkip(long offset, GroupStatus status, String cause, String note) {
         reportsQueue(offset, false, status, cause);
 
-        assertThat(command("groups describe billing").err()).contains(note).doesNotContain("--to-offset");
-        assertThat(command("groups describe billing -o json").out()).contains("\"cause\":\"" + cause + '"');
-        assertThat(command("groups describe billing -o csv").out()).contains("," + cause + ",");
+        assertThat(node.run("groups describe billing").err()).contains(note).doesNotContain("--to-offset");
+        assertThat(node.run("groups describe billing -o json").out()).contains("\"cause\":\"" + cause + '"');
+        assertThat(node.run("groups describe billing -o csv").out()).contains("," + cause + ",");
     }
 
     @Test
     void aHeldPositionGetsNoFurtherSkipFromAnOlderNodeEither() {
         reportsQueue(6, true, GroupStatus.STALLED, null);
 
-        assertThat(command("groups describe billing").err())
+        assertThat(node.run("groups describe billing").err())
                 .contains("A reset is waiting")
                 .doesNotContain("--to-offset");
     }

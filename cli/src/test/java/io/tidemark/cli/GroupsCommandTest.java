@@ -1,27 +1,21 @@
 package io.tidemark.cli;
 
-import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.protocol.RequestCode;
-import java.io.IOException;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class GroupsCommandTest {
 
+    @AutoClose
     private final TableNode node = new TableNode()
             .with("", "orders", "billing", 0, 100)
             .with("", "refunds", "billing", 0, 7)
             .with("broker-b", "orders", "billing", 0, 50)
             .with("", "orders", "audit", 0, 1);
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
 
     @Test
     void listShowsEveryGroupWithItsCounts() {
@@ -129,6 +123,6 @@ class GroupsCommandTest {
     }
 
     private CommandRun command(String words) {
-        return run("groups " + words + " --server " + node.address());
+        return node.run("groups " + words);
     }
 }

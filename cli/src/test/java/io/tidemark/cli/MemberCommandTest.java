@@ -20,7 +20,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,12 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests {@code member} and {@code leader} with scripted nodes. */
 class MemberCommandTest {
 
+    @AutoClose
     private final Leader leader = new Leader();
-
-    @AfterEach
-    void close() throws IOException {
-        leader.close();
-    }
 
     @Test
     void listAsksTheLeaderThatAFollowerNames() throws IOException {

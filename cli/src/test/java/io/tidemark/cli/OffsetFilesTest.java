@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,15 +27,11 @@ class OffsetFilesTest {
 
     private static final Path GOLDEN = Path.of("../core/src/test/resources/golden");
 
+    @AutoClose
     private final TableNode node = new TableNode();
 
     @TempDir
     Path directory;
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"csv", "tidemark"})
@@ -47,7 +43,7 @@ class OffsetFilesTest {
         assertThat(exported.err()).contains("Wrote 4 positions to " + file);
 
         try (TableNode other = new TableNode()) {
-            CommandRun imported = run("offsets import " + file + " --execute --server " + other.address());
+            CommandRun imported = other.run("offsets import " + file + " --execute");
             assertThat(imported.exitCode()).as(imported.err()).isZero();
             assertThat(imported.err()).contains("Committed 4 positions, the last of them at revision 101");
             assertThat(other.table()).isEqualTo(node.table());
@@ -71,7 +67,7 @@ class OffsetFilesTest {
         assertThat(verified.out()).contains(",RocketMQ,,,,,,1,");
 
         try (TableNode other = new TableNode()) {
-            run("offsets import " + file + " --broker broker-b --execute --server " + other.address());
+            other.run("offsets import " + file + " --broker broker-b --execute");
             assertThat(other.offset("broker-b", "orders", "billing", 0)).isEqualTo(50);
         }
     }
@@ -415,6 +411,6 @@ class OffsetFilesTest {
     }
 
     private CommandRun command(String words) {
-        return run("offsets " + words + " --server " + node.address());
+        return node.run("offsets " + words);
     }
 }

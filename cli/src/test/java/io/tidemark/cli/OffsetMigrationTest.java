@@ -14,7 +14,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,15 +29,11 @@ class OffsetMigrationTest {
              "offsetTable":{
                "orders@moved":{0:100},"orders@stayed":{0:150},"orders@newer":{0:30},"orders@cache@broadcast":{0:118}}}""";
 
+    @AutoClose
     private final TableNode node = new TableNode();
 
     @TempDir
     Path directory;
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
 
     @Test
     void aBrokersFileWithBroadcastAndLmqRowsIsHealthy() throws IOException {
@@ -181,7 +177,7 @@ class OffsetMigrationTest {
         InputStream standardInput = System.in;
         try (TableNode other = new TableNode()) {
             System.setIn(new ByteArrayInputStream(exported.out().getBytes(UTF_8)));
-            CommandRun imported = run("offsets import - --execute --server " + other.address());
+            CommandRun imported = other.run("offsets import - --execute");
 
             assertThat(imported.exitCode()).as(imported.err()).isZero();
             assertThat(other.table()).isEqualTo(node.table());
@@ -199,6 +195,6 @@ class OffsetMigrationTest {
     }
 
     private CommandRun command(String words) {
-        return run("offsets " + words + " --server " + node.address());
+        return node.run("offsets " + words);
     }
 }

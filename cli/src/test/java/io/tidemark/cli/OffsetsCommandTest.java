@@ -12,12 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OffsetsCommandTest {
 
+    @AutoClose
     private final TableNode node = new TableNode()
             .with("", "orders", "billing", 0, 100)
             .with("", "orders", "billing", 1, 200)
@@ -27,11 +28,6 @@ class OffsetsCommandTest {
 
     @TempDir
     Path directory;
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
 
     @Test
     void getShowsTheGroupsOffsetsOfTheDefaultBroker() {
@@ -298,6 +294,6 @@ class OffsetsCommandTest {
     }
 
     private CommandRun command(String words) {
-        return run("offsets " + words + " --server " + node.address());
+        return node.run("offsets " + words);
     }
 }

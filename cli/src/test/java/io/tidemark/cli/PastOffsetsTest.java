@@ -8,10 +8,9 @@ import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.SamplesBody;
 import io.tidemark.core.protocol.SamplesBody.Sample;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,19 +21,11 @@ class PastOffsetsTest {
     private static final long TIME = 1_767_225_600_000L;
     private static final String RESET = "offsets reset --group billing --all-topics --as-of 90m ago";
 
+    @AutoClose
     private final TableNode node = new TableNode()
             .with("", "orders", "billing", 0, 100)
             .with("broker-b", "orders", "billing", 0, 200)
             .with("", "newer", "billing", 0, 300);
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
-
-    private CommandRun command(String line) {
-        return CommandRun.run(line + " --server " + node.address());
-    }
 
     private void recorded(boolean complete) {
         List<Sample> samples = List.of(
@@ -48,7 +39,7 @@ class PastOffsetsTest {
     void getShowsEachPastOffsetWithItsOwnTime() {
         recorded(true);
 
-        CommandRun result = command("offsets get --group billing --as-of 2026-01-01T08:05:00+08:00");
+        CommandRun result = node.run("offsets get --group billing --as-of 2026-01-01T08:05:00+08:00");
 
         assertThat(result.rows())
                 .containsExactly(
@@ -57,7 +48,7 @@ class PastOffsetsTest {
                         "broker-b orders billing 0 20 2026-01-01T00:00:01Z");
         assertThat(node.fields(RequestCode.READ_AS_OF).get(0).requireLong("timeMillis"))
                 .isEqualTo(TIME + 300_000);
-        assertThat(command("offsets get --group billing --topic newer --as-of 50")
+        assertThat(node.run("offsets get --group billing --topic newer --as-of 50")
                         .exitCode())
                 .isEqualTo(ExitCode.NOT_FOUND);
     }
@@ -66,7 +57,7 @@ class PastOffsetsTest {
     void aDateAndItsTimeOfDayNeedNoQuotes() {
         recorded(true);
 
-        command("offsets get --group billing --as-of 2026/01/01 08:05+08");
+        node.run("offsets get --group billing --as-of 2026/01/01 08:05+08");
 
         assertThat(node.fields(RequestCode.READ_AS_OF).get(0).requireLong("timeMillis"))
                 .isEqualTo(TIME + 300_000);
@@ -76,7 +67,7 @@ class PastOffsetsTest {
     void aRevisionThatDoesNotExistYetIsRejected() {
         recorded(true);
 
-        CommandRun result = command("offsets get --group billing --as-of 20260101");
+        CommandRun result = node.run("offsets get --group billing --as-of 20260101");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(result.err()).contains("no revision 20260101; the cluster is at revision 100");
@@ -86,7 +77,7 @@ class PastOffsetsTest {
     void resetCoversAllBrokersAndNamesThePositionsThatItLeaves() {
         recorded(true);
 
-        CommandRun result = command(RESET + " --execute");
+        CommandRun result = node.run(RESET + " --execute");
 
         assertThat(result.err()).contains("Left out", "newer@billing queue 0");
         assertThat(node.table().values()).containsExactlyInAnyOrder(10L, 20L, 300L);
@@ -96,22 +87,23 @@ class PastOffsetsTest {
     void anIncompleteHistoryIsNeverUsedSilently() {
         recorded(false);
 
-        CommandRun read = command("offsets get --group billing --as-of 50");
+        CommandRun read = node.run("offsets get --group billing --as-of 50");
         assertThat(read.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(read.err()).contains("history is incomplete as of revision 50");
-        assertThat(command(RESET).err()).contains("will be rejected", "history is incomplete", "--allow-incomplete");
-        assertThat(command(RESET + " --execute").exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(node.run(RESET).err()).contains("will be rejected", "history is incomplete", "--allow-incomplete");
+        assertThat(node.run(RESET + " --execute").exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(node.requests(RequestCode.RESET_OFFSETS)).isZero();
-        assertThat(command(RESET + " --allow-incomplete --execute").err()).contains("Warning: the history", "Reset at");
+        assertThat(node.run(RESET + " --allow-incomplete --execute").err())
+                .contains("Warning: the history", "Reset at");
     }
 
     @Test
     void singleGroupAccountMustNameItsGroupWithABookmark() {
         node.fail(RequestCode.LIST_BOOKMARKS, 0, ErrorKind.NO_PERMISSION);
 
-        assertThat(command("offsets reset --to-bookmark start").err()).contains("Add --group");
-        assertThat(command("bookmarks list").err()).contains("Add --group");
-        assertThat(command("bookmarks list --group billing").err()).doesNotContain("Add --group");
+        assertThat(node.run("offsets reset --to-bookmark start").err()).contains("Add --group");
+        assertThat(node.run("bookmarks list").err()).contains("Add --group");
+        assertThat(node.run("bookmarks list --group billing").err()).doesNotContain("Add --group");
     }
 
     @Test
@@ -121,8 +113,8 @@ class PastOffsetsTest {
                 List.of(new EventsBody.Event(60, TIME, "RESET", "", "", "", 7, 0, 1, List.of(change)));
         node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(events, TIME, true, "").encode());
 
-        assertThat(command("offsets history --group billing").err()).isEmpty();
-        assertThat(command("offsets history --group billing --broker broker-b").err())
+        assertThat(node.run("offsets history --group billing").err()).isEmpty();
+        assertThat(node.run("offsets history --group billing --broker broker-b").err())
                 .contains("No such change of billing");
     }
 
@@ -135,7 +127,7 @@ class PastOffsetsTest {
         node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(events, TIME, false, "").encode());
         String history = "offsets history --group billing --since 2h";
 
-        CommandRun table = command(history);
+        CommandRun table = node.run(history);
 
         assertThat(table.rows())
                 .containsExactly(
@@ -143,8 +135,8 @@ class PastOffsetsTest {
                         "60 2026-01-01T00:00:00Z undo - orders 0 100 - ops 127.0.0.1 50 - =1+1\\n回放",
                         "40 2026-01-01T00:00:00Z claim - - - - - - - - - -");
         assertThat(table.err()).contains("history is incomplete");
-        assertThat(command(history + " -o csv").out()).contains(",50,,'=1+1\\n回放\n");
-        assertThat(command(history + " -o json").out()).contains("\"reason\":\"=1+1\\n回放\"");
+        assertThat(node.run(history + " -o csv").out()).contains(",50,,'=1+1\\n回放\n");
+        assertThat(node.run(history + " -o json").out()).contains("\"reason\":\"=1+1\\n回放\"");
     }
 
     @ParameterizedTest
@@ -156,7 +148,7 @@ class PastOffsetsTest {
         }
         node.serves(RequestCode.READ_AS_OF, request -> new SamplesBody(samples, TIME, true, "").encode());
 
-        CommandRun result = command("offsets reset --all-groups --broker broker-b --as-of 50 --execute");
+        CommandRun result = node.run("offsets reset --all-groups --broker broker-b --as-of 50 --execute");
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(node.size()).isEqualTo(3 + groups);
@@ -177,7 +169,7 @@ class PastOffsetsTest {
         "--all-groups --group billing --topic orders --as-of 50, mutually exclusive"
     })
     void allGroupsMustBeAskedForAndLimited(String options, String problem) {
-        CommandRun result = command("offsets reset " + options);
+        CommandRun result = node.run("offsets reset " + options);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(result.err()).contains(problem);
@@ -198,10 +190,10 @@ class PastOffsetsTest {
         String reset = "offsets reset --group billing --all-topics --execute --as-of " + point;
         String cause = "the topic orders was deleted on broker-b at 2026-01-01T00:01:00Z (revision 60)";
 
-        assertThat(command(reset + " --broker broker-b").exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(command(reset).err()).contains("Rejected: " + cause);
+        assertThat(node.run(reset + " --broker broker-b").exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(node.run(reset).err()).contains("Rejected: " + cause);
         assertThat(node.table().values()).containsExactlyInAnyOrder(10L, 200L, 300L);
-        assertThat(command("offsets get --group billing --as-of " + point).err())
+        assertThat(node.run("offsets get --group billing --as-of " + point).err())
                 .contains("Warning: " + cause);
     }
 
@@ -210,7 +202,7 @@ class PastOffsetsTest {
     void anEarlierDeletionOrAnotherRemovalRejectsNothing(String kind, String reason, long revision) {
         removedOnBrokerB(kind, reason);
 
-        command("offsets reset --group billing --all-topics --execute --as-of " + revision);
+        node.run("offsets reset --group billing --all-topics --execute --as-of " + revision);
 
         assertThat(node.table().values()).containsExactlyInAnyOrder(10L, 20L, 300L);
     }

@@ -64,10 +64,6 @@ class QueueTargetsTest {
         return RemotingCommand.response(request, code, null, ExtFields.EMPTY, config.getBytes(UTF_8));
     }
 
-    private CommandRun command(String line) {
-        return CommandRun.run(line + " --server " + node.address());
-    }
-
     private void claimed(String owner, boolean attached) {
         node.lists(new Broker("broker-b", false, attached, owner, 1, false, 41, 0, 0, 0));
     }
@@ -82,7 +78,7 @@ class QueueTargetsTest {
     void movesEachQueueToTheBrokersOffset(String target, long offset) {
         claimed(broker.address().toString(), true);
 
-        CommandRun result = command(RESET + target);
+        CommandRun result = node.run(RESET + target);
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(result.err()).doesNotContain("Warning");
@@ -96,7 +92,7 @@ class QueueTargetsTest {
         claimed(broker.address().toString(), true);
         offsetAtTime = offset;
 
-        assertThat(command(RESET + "--by-duration 1h").err()).contains("outside the queue for 2 positions", warning);
+        assertThat(node.run(RESET + "--by-duration 1h").err()).contains("outside the queue for 2 positions", warning);
         assertThat(node.offset("broker-b", "orders", "billing", 0)).isEqualTo(offset);
     }
 
@@ -105,7 +101,7 @@ class QueueTargetsTest {
         claimed(broker.address().toString(), true);
         readableQueues = 8;
 
-        command(RESET + "--broker broker-b --queue 5 --to-datetime 2026-01-01T08:00:00+08:00");
+        node.run(RESET + "--broker broker-b --queue 5 --to-datetime 2026-01-01T08:00:00+08:00");
 
         assertThat(node.offset("broker-b", "orders", "billing", 5)).isEqualTo(505);
         assertThat(broker.requests().stream()
@@ -121,7 +117,7 @@ class QueueTargetsTest {
         isRocketMq4 = rocketMq4;
         readableQueues = 4;
 
-        assertThat(command(RESET + "--to-latest").err())
+        assertThat(node.run(RESET + "--to-latest").err())
                 .contains(
                         "no position yet in 2 queues (orders@billing@broker-b queue 2,", "skips 1,780 messages there");
 
@@ -136,7 +132,7 @@ class QueueTargetsTest {
         readableQueues = 1;
         node.with("broker-b", "deleted", "billing", 0, 7);
 
-        assertThat(command("offsets reset --group billing --all-topics --to-latest --execute")
+        assertThat(node.run("offsets reset --group billing --all-topics --to-latest --execute")
                         .err())
                 .contains("Left out, because the broker has no such readable queue: 2 positions");
 
@@ -148,7 +144,7 @@ class QueueTargetsTest {
         claimed(broker.address().toString(), true);
         readableQueues = 4;
 
-        command(RESET + "--queue 3,4 --to-latest");
+        node.run(RESET + "--queue 3,4 --to-latest");
 
         assertThat(node.table().values()).containsExactlyInAnyOrder(100L, 100L, 903L);
     }
@@ -160,7 +156,8 @@ class QueueTargetsTest {
                 new Broker("broker-b", false, true, owner, 1, false, 41, 0, 0, 0),
                 new Broker("broker-c", false, true, owner, 1, false, 42, 0, 0, 0));
 
-        assertThat(command(RESET + "--to-latest").err()).contains("broker-c also has", "--broker broker-c --queue 0-1");
+        assertThat(node.run(RESET + "--to-latest").err())
+                .contains("broker-c also has", "--broker broker-c --queue 0-1");
         assertThat(node.size()).isEqualTo(2);
     }
 
@@ -183,7 +180,7 @@ class QueueTargetsTest {
     }
 
     private String failure() {
-        CommandRun result = command(RESET + "--to-latest");
+        CommandRun result = node.run(RESET + "--to-latest");
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         return result.err();
     }
@@ -196,7 +193,7 @@ class QueueTargetsTest {
                 new Broker(TableNode.BROKER, true, true, owner, 1, false, 40, 0, 0, 0),
                 new Broker("broker-b", false, true, owner, 1, false, 41, 0, 0, 0));
 
-        CommandRun result = command("offsets reset --group fresh --topic orders --execute " + options);
+        CommandRun result = node.run("offsets reset --group fresh --topic orders --execute " + options);
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(node.size()).isEqualTo(2 + created);
@@ -206,12 +203,12 @@ class QueueTargetsTest {
     @Test
     void aNewGroupLearnsOfAMisspeltTopicAndOfADetachedBroker() {
         claimed(broker.address().toString(), true);
-        CommandRun result = command("offsets reset --group fresh --topic ordres --to-latest");
+        CommandRun result = node.run("offsets reset --group fresh --topic ordres --to-latest");
         assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(result.err()).contains("no attached broker has any such queue");
 
         claimed(broker.address().toString(), false);
-        assertThat(command("offsets reset --group fresh --topic orders --to-latest")
+        assertThat(node.run("offsets reset --group fresh --topic orders --to-latest")
                         .err())
                 .contains("broker-b is detached and left out");
     }

@@ -8,11 +8,10 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** What a reset learns from an attached broker's reports: its consumers, and the queues without a position. */
@@ -21,13 +20,10 @@ class ResetPickupTest {
     private static final GroupLagSummary BILLING = new GroupLagSummary(
             "billing", 1, 2, 1, 100_000, 100_000, GroupStatus.STALLED, 900L, 725_000L, 0, LagSeries.EMPTY);
 
+    @AutoClose
     private final TableNode node = new TableNode().with("broker-b", "orders", "billing", 0, 5);
-    private final AtomicInteger readsAfterReset = new AtomicInteger();
 
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
+    private final AtomicInteger readsAfterReset = new AtomicInteger();
 
     private String reset(String target, long consumers, int readsWhileHeld) {
         node.lists(new Broker("broker-b", false, true, "127.0.0.1:1", 1, false, 41, 0, 0, 0));
@@ -43,8 +39,7 @@ class ResetPickupTest {
                             List.of(queue(1, -1, false, consumers)))
                     .encode();
         });
-        CommandRun result = CommandRun.run(
-                "offsets reset -g billing -t orders --execute " + target + " --server " + node.address());
+        CommandRun result = node.run("offsets reset -g billing -t orders --execute " + target);
         assertThat(result.exitCode()).as(result.err()).isZero();
         return result.err();
     }

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The offsets commands without {@code --broker} in a cluster that has positions of several brokers. */
 class SeveralBrokersTest {
 
+    @AutoClose
     private final TableNode node = new TableNode()
             .with("", "orders", "billing", 0, 100)
             .with("broker-b", "orders", "billing", 0, 200)
@@ -33,11 +34,6 @@ class SeveralBrokersTest {
 
     @TempDir
     Path directory;
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
 
     @ParameterizedTest
     @ValueSource(
@@ -220,6 +216,6 @@ class SeveralBrokersTest {
     }
 
     private CommandRun command(String words) {
-        return run("offsets " + words + " --server " + node.address());
+        return node.run("offsets " + words);
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.client.ScriptedNode;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.offset.RowSelection;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.ChangedResponseHeader;
@@ -78,6 +79,11 @@ public final class TableNode implements AutoCloseable {
 
     public String address() {
         return node.address().toString();
+    }
+
+    /** Runs a command line against this node. */
+    CommandRun run(String line) {
+        return CommandRun.run(line + " --server " + address());
     }
 
     synchronized TableNode with(String broker, String topic, String group, int queueId, long offset) {
@@ -378,23 +384,25 @@ public final class TableNode implements AutoCloseable {
 
     private long delete(RemotingCommand request) {
         DeleteOffsetsRequestHeader header = DeleteOffsetsRequestHeader.from(request.extFields());
-        Predicate<String> chosen = row -> isAnyOr(header.consumerGroup(), RowKey.group(row))
-                && isAnyOr(header.topic(), RowKey.topic(row))
-                && (header.allBrokers() || header.brokerName().equals(RowKey.broker(row)));
+        RowSelection chosen = new RowSelection(
+                header.topic(),
+                header.consumerGroup(),
+                header.allBrokers() ? RowSelection.ANY_BROKER : header.brokerName());
         int before = offsets.size();
-        offsets.keySet().removeIf(key -> chosen.test(key.row()));
+        offsets.keySet().removeIf(key -> chosen.matches(key.row()));
         return (long) before - offsets.size();
     }
 
     private long cloneGroup(RemotingCommand request) {
         CloneGroupRequestHeader header = CloneGroupRequestHeader.from(request.extFields());
+        RowSelection chosen = new RowSelection(
+                header.topic(),
+                header.sourceGroup(),
+                header.allBrokers() ? RowSelection.ANY_BROKER : header.brokerName());
         Map<PositionKey, Long> clones = new HashMap<>();
         offsets.forEach((key, offset) -> {
             String row = key.row();
-            if (RowKey.group(row).equals(header.sourceGroup())
-                    && !RowKey.isOfDerivedTopic(row)
-                    && isAnyOr(header.topic(), RowKey.topic(row))
-                    && (header.allBrokers() || header.brokerName().equals(RowKey.broker(row)))) {
+            if (chosen.matches(row) && !RowKey.isOfDerivedTopic(row)) {
                 clones.put(
                         PositionKey.of(RowKey.broker(row), RowKey.topic(row), header.destinationGroup(), key.queueId()),
                         offset);
@@ -404,9 +412,5 @@ public final class TableNode implements AutoCloseable {
         offsets.keySet().removeIf(key -> rows.contains(key.row()));
         offsets.putAll(clones);
         return clones.size();
-    }
-
-    private static boolean isAnyOr(String wanted, String name) {
-        return wanted.isEmpty() || wanted.equals(name);
     }
 }

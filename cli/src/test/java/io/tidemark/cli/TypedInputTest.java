@@ -8,13 +8,12 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.TidemarkClient;
 import java.io.File;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,16 +26,12 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Spellings and shell habits that people bring from other tools. */
 class TypedInputTest {
 
+    @AutoClose
     private final TableNode node = new TableNode().with("", "orders", "billing", 0, 100);
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
 
     @Test
     void queueTakesRanges() {
-        run("offsets set --group g --topic t --queue 1-3,7,2-2 --offset 5 --execute --server " + node.address());
+        node.run("offsets set --group g --topic t --queue 1-3,7,2-2 --offset 5 --execute");
 
         assertThat(node.table().keySet())
                 .filteredOn(key -> key.row().equals("t@g"))
@@ -47,7 +42,7 @@ class TypedInputTest {
     @ParameterizedTest
     @ValueSource(strings = {"3-0", "0-", "0-65536", "0-99999999999", "1-2-3", "-1"})
     void badRangeIsNamed(String range) {
-        CommandRun result = run("offsets get --group g --topic t --queue=" + range + " --server " + node.address());
+        CommandRun result = node.run("offsets get --group g --topic t --queue=" + range);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(result.err()).contains("--queue", "'" + range + "', expected a queue id from 0 to 65535");
@@ -56,8 +51,7 @@ class TypedInputTest {
     @ParameterizedTest
     @ValueSource(strings = {"-o json", "-ojson", "-o JSON"})
     void outputHasAShortName(String option) {
-        assertThat(run("groups list " + option + " --server " + node.address()))
-                .isEqualTo(run("groups list --output json --server " + node.address()));
+        assertThat(node.run("groups list " + option)).isEqualTo(node.run("groups list --output json"));
     }
 
     @Test
@@ -91,7 +85,7 @@ class TypedInputTest {
     @ParameterizedTest
     @ValueSource(strings = {"--dry-run --execute", "--execute --dry-run"})
     void aDryRunIsNeverExecuted(String options) {
-        CommandRun result = run("groups delete billing " + options + " --server " + node.address());
+        CommandRun result = node.run("groups delete billing " + options);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(result.err()).contains("--dry-run and --execute are mutually exclusive");
@@ -106,7 +100,7 @@ class TypedInputTest {
                 "-t orders -b 10.0.0.7:10911 | expected a broker's name"
             })
     void aValueInAnotherToolsFormGetsTheRightForm(String options, String form) {
-        CommandRun result = run("offsets reset -g billing --shift 1 " + options + " --server " + node.address());
+        CommandRun result = node.run("offsets reset -g billing --shift 1 " + options);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(result.err()).contains(form);

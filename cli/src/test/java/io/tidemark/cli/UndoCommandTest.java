@@ -10,10 +10,9 @@ import io.tidemark.core.protocol.EventsBody.Change;
 import io.tidemark.core.protocol.EventsBody.Event;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RequestCode;
-import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,20 +21,12 @@ class UndoCommandTest {
 
     private static final long TIME = 1_767_225_600_000L;
 
+    @AutoClose
     private final TableNode node = new TableNode()
             .with("", "orders", "billing", 0, 10)
             .with("", "orders", "billing", 1, 25)
             .with("", "orders", "billing", 2, 30)
             .with("", "orders", "billing", 4, 99);
-
-    @AfterEach
-    void close() throws IOException {
-        node.close();
-    }
-
-    private CommandRun command(String line) {
-        return CommandRun.run(line + " --server " + node.address());
-    }
 
     private static Change change(int queueId, long before, long after) {
         return new Change("", "orders", "billing", queueId, before, after);
@@ -63,7 +54,7 @@ class UndoCommandTest {
     void thePlanCoversAllBatchesAndMarksWhatHasMovedSince() {
         recordedInTwoBatches(true);
 
-        CommandRun plan = command("undo 52");
+        CommandRun plan = node.run("undo 52");
 
         assertThat(plan.rows())
                 .containsExactly(
@@ -85,7 +76,7 @@ class UndoCommandTest {
     void restoresTheOldOffsetsAndPrintsItsOwnUndo() {
         recordedInTwoBatches(true);
 
-        CommandRun result = command("undo 50 --reason mistake --execute");
+        CommandRun result = node.run("undo 50 --reason mistake --execute");
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(IntStream.range(0, 5).mapToObj(queue -> node.offset("", "orders", "billing", queue)))
@@ -95,7 +86,7 @@ class UndoCommandTest {
             assertThat(fields.get("reason")).isEqualTo("mistake");
         });
         assertThat(result.err()).contains("To undo: tidemark undo 101 --server " + node.address() + "\n");
-        assertThat(command("undo 50 --execute").err())
+        assertThat(node.run("undo 50 --execute").err())
                 .contains("nothing to change")
                 .doesNotContain("has moved");
     }
@@ -105,8 +96,8 @@ class UndoCommandTest {
         recordedInTwoBatches(true);
         node.lists(new Broker("broker-a", true, true, node.address(), 1, false, 41, 0, 0, 0).withObserving(true));
 
-        assertThat(command("undo 50").err()).contains("will be rejected: broker-a runs with tidemarkMode=observe");
-        assertThat(command("undo 50 --execute").exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(node.run("undo 50").err()).contains("will be rejected: broker-a runs with tidemarkMode=observe");
+        assertThat(node.run("undo 50 --execute").exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
     }
 
@@ -114,7 +105,7 @@ class UndoCommandTest {
     void skipMovedKeepsAConsumersProgress() {
         recordedInTwoBatches(true);
 
-        assertThat(command("undo 50 --skip-moved --execute").err()).contains("Restored 3 positions");
+        assertThat(node.run("undo 50 --skip-moved --execute").err()).contains("Restored 3 positions");
         assertThat(node.offset("", "orders", "billing", 1)).isEqualTo(25);
     }
 
@@ -122,10 +113,10 @@ class UndoCommandTest {
     void anIncompleteHistoryNeedsConsent() {
         recordedInTwoBatches(false);
 
-        assertThat(command("undo 50").err()).contains("will be rejected", "history is incomplete");
-        assertThat(command("undo 50 --execute").exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(node.run("undo 50").err()).contains("will be rejected", "history is incomplete");
+        assertThat(node.run("undo 50 --execute").exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
-        assertThat(command("undo 50 --allow-incomplete --execute").err())
+        assertThat(node.run("undo 50 --allow-incomplete --execute").err())
                 .contains("Warning: the history", "Restored 4");
     }
 
@@ -133,7 +124,7 @@ class UndoCommandTest {
     void aPartlyRecordedChangeNeedsConsent() {
         recorded(true, new Event(50, TIME, "DELETE", "", "", "", 0, 0, 9, List.of(change(3, 300, -1))));
 
-        CommandRun result = command("undo 50 --execute");
+        CommandRun result = node.run("undo 50 --execute");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(result.err()).contains("9 positions, but the history has only 1");
@@ -150,7 +141,7 @@ class UndoCommandTest {
                                 .mapToObj(queue -> change(queue, 7, -1))
                                 .toList()));
 
-        assertThat(command("undo 50 --execute").err()).contains("Restored 1,500 positions");
+        assertThat(node.run("undo 50 --execute").err()).contains("Restored 1,500 positions");
         assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isOne();
     }
 
@@ -163,9 +154,9 @@ class UndoCommandTest {
         recorded(true, event(50, "DELETE", deleted));
         node.fail(RequestCode.RESTORE_OFFSETS, 1, ErrorKind.NO_SPACE);
 
-        CommandRun interrupted = command("undo 50 --execute");
+        CommandRun interrupted = node.run("undo 50 --execute");
         node.recover();
-        CommandRun rest = command("undo 50 --execute");
+        CommandRun rest = node.run("undo 50 --execute");
 
         assertThat(interrupted.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(interrupted.err()).contains("2,000 of 2,500 positions", "tidemark undo 101");
@@ -179,7 +170,7 @@ class UndoCommandTest {
     void otherEventsCannotBeUndone(String kind, String cause) {
         recorded(true, event(50, kind, List.of(change(0, 100, 10))));
 
-        CommandRun result = command("undo 50 --execute");
+        CommandRun result = node.run("undo 50 --execute");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(result.err()).contains(cause);
@@ -188,13 +179,13 @@ class UndoCommandTest {
     @Test
     void aChangePrintsItsUndoOnlyIfTheClusterKeepsHistory() {
         String reset = "offsets reset --group billing --topic orders --shift -1 --reason replay --execute";
-        assertThat(command(reset).err())
+        assertThat(node.run(reset).err())
                 .contains("'tidemark undo' will not work", "Reset at")
                 .doesNotContain("To undo");
 
         recorded(true);
 
-        assertThat(command(reset).err()).contains("To undo: tidemark undo 102");
+        assertThat(node.run(reset).err()).contains("To undo: tidemark undo 102");
         assertThat(node.fields(RequestCode.RESET_OFFSETS)).allMatch(fields -> "replay".equals(fields.get("reason")));
     }
 
@@ -214,7 +205,7 @@ class UndoCommandTest {
         List<Event> later = List.of(event(60, "REWIND", List.of(change(0, 10, -1))));
         node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(later, TIME, true, "").encode());
 
-        assertThat(command("undo 52 --execute").err()).contains("Rejected: the topic orders was deleted");
+        assertThat(node.run("undo 52 --execute").err()).contains("Rejected: the topic orders was deleted");
         assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
     }
 }
