@@ -2,7 +2,7 @@ package io.tidemark.rocketmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.security.SecureRandom;
+import io.tidemark.testkit.TestSeed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,8 +21,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Deployment.Shared.class)
 class RandomDifferentialTest {
 
-    private static final String SEED = "tidemark.test.seed";
-
     /** How often each operation occurs. */
     private static final int ROUNDS = 3;
 
@@ -36,7 +34,7 @@ class RandomDifferentialTest {
         KILL_LEADER
     }
 
-    private final long seed = Long.getLong(SEED, new SecureRandom().nextLong());
+    private final long seed = TestSeed.next(RandomDifferentialTest.class);
     private final Random random = new Random(seed);
     private final List<String> running = new ArrayList<>();
     private final List<String> stopped = new ArrayList<>(List.of("a", "b", "c", "d", "e"));
@@ -54,7 +52,6 @@ class RandomDifferentialTest {
 
     @Test
     void tidemarkGroupConsumesEverythingThatTheStockGroupConsumes() throws Exception {
-        System.out.printf("%s: -D%s=%d%n", getClass().getSimpleName(), SEED, seed);
         List<Operation> operations = new ArrayList<>();
         Collections.nCopies(ROUNDS, List.of(Operation.values())).forEach(operations::addAll);
         Collections.shuffle(operations, random);

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import io.tidemark.client.Rejections;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import java.security.SecureRandom;
+import io.tidemark.testkit.TestSeed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,8 +35,6 @@ import org.slf4j.LoggerFactory;
  * cluster must end with the last offset of each queue. Replay with {@code -Dtidemark.test.seed=N}, as far as threads allow.
  */
 class RandomOffsetsTest {
-
-    private static final String SEED = "tidemark.test.seed";
 
     private static final int QUEUES = 16;
     private static final int CONSUMERS = 3;
@@ -101,8 +99,7 @@ class RandomOffsetsTest {
 
     @Test
     void theLastOffsetOfEachQueueArrives() throws Exception {
-        long seed = Long.getLong(SEED, new SecureRandom().nextLong());
-        System.out.printf("%s: -D%s=%d%n", getClass().getSimpleName(), SEED, seed);
+        long seed = TestSeed.next(RandomOffsetsTest.class);
         FickleOffsets cluster = new FickleOffsets(seed);
         AtomicBoolean shuttingDown = new AtomicBoolean();
         TidemarkOffsetStore store = new TidemarkOffsetStore(

@@ -13,6 +13,7 @@ import io.tidemark.client.UnavailableException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.TestSeed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -18,6 +18,7 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.TestSeed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -49,7 +50,7 @@ class ClusterHistoryTest {
     @RegisterExtension
     final LocalClusters clusters = new LocalClusters();
 
-    private final long seed = Long.getLong("tidemark.test.seed", System.nanoTime());
+    private final long seed = TestSeed.next(ClusterHistoryTest.class);
     private final Random random = new Random(seed);
 
     /** The table after each write. */
@@ -63,7 +64,6 @@ class ClusterHistoryTest {
 
     @Test
     void historySurvivesFaultsAndIsTheSameOnEveryNode() throws Exception {
-        System.out.println("ClusterHistoryTest: -Dtidemark.test.seed=" + seed);
         LocalCluster cluster = clusters.formed(directory);
         try (TidemarkClient client = cluster.client()) {
             write(client);

@@ -10,6 +10,7 @@ import io.tidemark.core.protocol.Consistency;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.disk.LogDamage;
+import io.tidemark.testkit.TestSeed;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;

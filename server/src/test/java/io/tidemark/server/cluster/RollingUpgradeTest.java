@@ -22,6 +22,7 @@ import io.tidemark.core.protocol.Consistency;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.testkit.Release;
+import io.tidemark.testkit.TestSeed;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

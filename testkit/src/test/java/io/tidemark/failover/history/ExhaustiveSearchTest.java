@@ -3,6 +3,7 @@ package io.tidemark.failover.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.testkit.TestSeed;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

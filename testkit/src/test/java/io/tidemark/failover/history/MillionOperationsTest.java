@@ -2,6 +2,7 @@ package io.tidemark.failover.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testkit.TestSeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.tidemark.failover.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.failover.history.Mutations.Mutation;
+import io.tidemark.testkit.TestSeed;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Random;
