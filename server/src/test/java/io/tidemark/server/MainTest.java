@@ -3,6 +3,7 @@ package io.tidemark.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.server.StoreFactory.OpenStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,5 +52,22 @@ class MainTest {
 
     private JavaProcess start(Class<?> main, Path config) {
         return JavaProcess.start(directory, List.of("-Xmx64m", main.getName(), "--config", config.toString()));
+    }
+
+    /** A process like a node's, with a store that does nothing. It prints its events to standard output. */
+    static final class SignalledNode {
+
+        private SignalledNode() {}
+
+        public static void main(String[] arguments) {
+            Main.exit(
+                    (settings, host) -> {
+                        System.out.println("open");
+                        return new OpenStore(
+                                new StartingStore(settings.nodeId(), host.troubles(), Runnable::run),
+                                () -> System.out.println("store closed"));
+                    },
+                    arguments);
+        }
     }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.InstalledProgram;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.lag.LagSample;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -202,8 +204,7 @@ class MonitoringFilesTest {
                         .replace("../../../../conf/monitoring/", "")
                         .replace(", namespace=\"a\"", namespace));
 
-        assertThat(Promtool.run(directory, List.of("test", "rules", "test.yml")))
-                .contains("SUCCESS");
+        assertThat(promtool(directory, List.of("test", "rules", "test.yml"))).contains("SUCCESS");
     }
 
     private static void assumePromtool() {
@@ -216,9 +217,16 @@ class MonitoringFilesTest {
     void prometheusAcceptsTheAlertsAndTheExample() throws Exception {
         assumePromtool();
 
-        assertThat(Promtool.run(MONITORING, List.of("check", "config", "prometheus.yml")))
+        assertThat(promtool(MONITORING, List.of("check", "config", "prometheus.yml")))
                 .contains("SUCCESS");
-        assertThat(Promtool.run(Path.of("src", "test", "resources"), List.of("test", "rules", "alerts-test.yml")))
+        assertThat(promtool(Path.of("src", "test", "resources"), List.of("test", "rules", "alerts-test.yml")))
                 .contains("SUCCESS");
+    }
+
+    /** Returns the output, and fails with it if promtool finds a problem. */
+    private static String promtool(Path directory, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of("promtool"));
+        command.addAll(arguments);
+        return EndedProgram.in(directory, command).requireSuccess();
     }
 }
