@@ -38,7 +38,7 @@ final class BugsCommand implements Callable<Integer> {
     private final PrintWriter out;
 
     @Spec
-    private @Nullable CommandSpec spec;
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "BUG", arity = "0..*", description = "Bug numbers (default: all).")
     private List<Integer> numbers = new ArrayList<>();
@@ -135,9 +135,6 @@ final class BugsCommand implements Callable<Integer> {
     }
 
     private ParameterException wrong(@Nullable String message) {
-        if (spec == null) {
-            throw new IllegalStateException("no command line was parsed");
-        }
         return new ParameterException(spec.commandLine(), String.valueOf(message));
     }
 }

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,7 +40,7 @@ final class EtcdCommand implements Callable<Integer> {
     private final PrintWriter out;
 
     @Spec
-    private @Nullable CommandSpec spec;
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "FAULT", arity = "0..*", description = "F2, F4 or F5 (default: all three).")
     private List<String> names = new ArrayList<>();
@@ -165,9 +164,6 @@ final class EtcdCommand implements Callable<Integer> {
     }
 
     private ParameterException wrong(String message) {
-        if (spec == null) {
-            throw new IllegalStateException("no command line was parsed");
-        }
         return new ParameterException(spec.commandLine(), message);
     }
 }

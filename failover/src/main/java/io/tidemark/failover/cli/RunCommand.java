@@ -67,7 +67,7 @@ final class RunCommand implements Callable<Integer> {
     private final PrintWriter out;
 
     @Spec
-    private @Nullable CommandSpec spec;
+    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "FAULT", arity = "1..*", description = "Fault ids from 'list', such as F2, or 'all'.")
     private List<String> names = new ArrayList<>();
@@ -285,9 +285,6 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private ParameterException wrong(@Nullable String message) {
-        if (spec == null) {
-            throw new IllegalStateException("no command line was parsed");
-        }
         return new ParameterException(spec.commandLine(), String.valueOf(message));
     }
 }
