@@ -30,6 +30,9 @@ public final class Standby {
 
     private static final int WAITING_ROWS_MAX = 16_384;
 
+    /** The first new mark may have been in flight when the slave started. The second follows all commits from before that start. */
+    private static final int MARKS_UNTIL_CURRENT = 2;
+
     public final Witness witness = new Witness();
     private final Context context;
 
@@ -39,6 +42,9 @@ public final class Standby {
     private int waitingRows;
     private @Nullable StoredState state;
     private boolean closed;
+
+    /** How often the state's mark has advanced. */
+    private long marks;
 
     private @Nullable Claim newestClaim;
 
@@ -161,6 +167,7 @@ public final class Standby {
         if (before != null && isBySameMaster(before, after) && isLaterThanTable(before, after)) {
             witness(before, after);
         }
+        marks += before != null && after.claim.mark > before.claim.mark ? 1 : 0;
         after.rows.forEach((name, row) -> {
             // The old key would keep a second copy of the name alive.
             rows.remove(name);
@@ -192,6 +199,10 @@ public final class Standby {
     private void witness(StoredState before, StoredState after) {
         if (after.claim.mark > before.claim.mark) {
             witness.masterWrote();
+        }
+        if (marks < MARKS_UNTIL_CURRENT && context.mark.read().hasUnmasteredReset()) {
+            // The change may be older than an edit of the slave's file.
+            return;
         }
         after.rows.forEach((name, row) -> {
             Row old = before.rows.get(name);
