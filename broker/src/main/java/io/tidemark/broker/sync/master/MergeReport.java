@@ -24,7 +24,8 @@ public final class MergeReport {
     /** @param hasTakenState whether the table has an earlier state, so that a short log alone does no harm */
     void raise(Context context, Evidence evidence, int storedPositions, boolean hasTakenState) {
         String positions = " positions=" + storedPositions;
-        if (droppedChanges > 0 && context.hasOffsets()) {
+        // A broker with another log and no offsets does not write, so the changes stay in Tidemark.
+        if (droppedChanges > 0 && (evidence.log != Decision.Log.OTHER || context.hasOffsets())) {
             context.notices.raise(Notice.DROPPED_CHANGES, "changes=" + droppedChanges);
         }
         if (rewound > REWOUND_MAX || (rewound > 1 && 2 * rewound > storedPositions)) {
