@@ -235,6 +235,12 @@ public final class Merge {
             copy.set(name, queueId, own);
             context.retained.add(name);
         }
+        Long released =
+                origin.heldAhead.getOrDefault(name, Collections.emptyMap()).get(queueId);
+        if (released != null && !isMoved && released <= offset && Decision.HIGHER.takes(own, released)) {
+            // Consumers have moved on from a reset, further than the log proves.
+            served.take(name, queueId, released);
+        }
         comparison.kept(name, difference);
         includesStored &=
                 own != null && own >= offset && difference != Difference.DOUBT && difference != Difference.RESET;

@@ -33,6 +33,9 @@ public final class Origin {
     /** Whether the table has taken a state that its log proves. */
     boolean hasTakenState;
 
+    /** The resets that such a state held and that lie ahead of the table, by row name and queue id. */
+    final Map<String, Map<Integer, Long>> heldAhead = new HashMap<>();
+
     public Origin(Context context, long cut) {
         this.state = context.mark.restart();
         this.cut = cut;

@@ -1,11 +1,14 @@
 package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Comparison;
+import io.tidemark.broker.sync.decision.Difference;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.ServedOffsets;
+import io.tidemark.broker.wire.Row;
 import java.util.Objects;
 import java.util.TreeMap;
 
@@ -31,12 +34,29 @@ public final class Preload {
     public int run(StoredState state) {
         Comparison comparison = new Comparison(evidence, origin.witness);
         state.compare(comparison, origin.table, this::take, this::delete);
+        origin.heldAhead.clear();
+        state.rows.values().stream().filter(Rows::hasHeld).forEach(row -> noteHeld(comparison, row));
         if (evidence.isTrusted()) {
             origin.state = comparison.relatedState(origin.state.store);
             origin.hasTakenState = true;
             context.mark.adopt(origin.state);
         }
         return taken;
+    }
+
+    private void noteHeld(Comparison comparison, Row row) {
+        for (int i = 0; i < row.size(); i++) {
+            int queueId = row.queueId(i);
+            Long own = origin.table.get(row.key(), queueId);
+            if (row.held(i) && comparison.compare(row.key(), queueId, own, row.offset(i), true) == Difference.BEHIND) {
+                origin.heldAhead
+                        .computeIfAbsent(row.key(), name -> new TreeMap<>())
+                        .put(
+                                queueId,
+                                context.log.clamp(
+                                        RowNames.topic(row.key()), queueId, row.offset(i), evidence.provenPosition));
+            }
+        }
     }
 
     private boolean take(String row, int queueId, long offset) {
