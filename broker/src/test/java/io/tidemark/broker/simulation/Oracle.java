@@ -124,14 +124,18 @@ final class Oracle {
                 && offset < floor(start.position(), start.queue(), protection.best(duty, start.position()))) {
             notices.lostProtection(start, exemption);
         }
-        if (exemption != null || owed.offset() == null || !owed.offset().equals(start.offset())) {
+        boolean mayBeReset = movesAfter(start.position(), owed.id()).anyMatch(Move::rewinds);
+        if (exemption != null
+                || mayBeReset
+                || owed.offset() == null
+                || !owed.offset().equals(start.offset())) {
             duty.unconfirmedRows.add(start.position().row());
         }
     }
 
     /** Returns the lowest offset at which a broker may resume if it has this move, and perhaps some of the later ones. */
     long floor(Position position, List<Message> queue, Move move) {
-        return !queue.contains(move.passed())
+        return !queue.contains(move.passed()) || resets.deletes(position, move)
                 ? 0
                 : movesAfter(position, move.id())
                         .filter(later -> later.kind() != Move.Kind.COMMIT_ON_SLAVE)
