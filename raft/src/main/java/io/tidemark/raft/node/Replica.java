@@ -57,12 +57,17 @@ public final class Replica implements AutoCloseable {
     public boolean start(NodeOptions options) {
         registerClosurePool();
         NodeManager.getInstance().addAddress(members.self().getEndpoint());
+        // A sole voter elects itself inside init, which throws if a pause lets the vote timer make it step down
+        // meanwhile.
+        boolean stepsDown = options.getRaftOptions().isStepDownWhenVoteTimedout();
+        options.getRaftOptions().setStepDownWhenVoteTimedout(false);
         try {
             started = node.init(options);
         } catch (RuntimeException e) {
             // JRaft 1.4.1 formats the message for a gap in the log incorrectly, and throws instead of returning false.
             LOG.error("JRaft failed to start", e);
         }
+        options.getRaftOptions().setStepDownWhenVoteTimedout(stepsDown);
         return started;
     }
 

@@ -1,12 +1,17 @@
 package io.tidemark.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.raft.StoreFault;
@@ -19,7 +24,10 @@ import io.tidemark.raft.apply.OffsetStateMachine;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.cluster.Members;
 import io.tidemark.raft.rpc.RaftRpc;
+import java.lang.reflect.Field;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +75,60 @@ class ReplicaTest {
         CompletableFuture<Void> closed = CompletableFuture.runAsync(replica::close);
         closed.orTimeout(20, TimeUnit.SECONDS).join();
         assertThat(closed).isCompleted();
+    }
+
+    @Test
+    void soleVoterStartsAlthoughItsFirstElectionTimesOut() {
+        Members members = new Members(settings());
+        OffsetTable table = new OffsetTable();
+        Leadership leadership = new Leadership();
+        try (RaftRpc unstarted = new RaftRpc(members.self().getEndpoint());
+                Replica replica = new Replica("tidemark-paused", members, leadership)) {
+            NodeOptions options = RaftOptionsFactory.nodeOptions(settings(), unstarted);
+            options.setServiceFactory(new DefaultJRaftServiceFactory() {
+                @Override
+                public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions raftOptions) {
+                    pauseFirstElection(replica.node());
+                    return super.createRaftMetaStorage(uri, raftOptions);
+                }
+            });
+            options.setLogUri(directory.resolve("log").toString());
+            options.setRaftMetaUri(directory.resolve("meta").toString());
+            options.setInitialConf(new Configuration(List.of(members.self())));
+            options.setFsm(new OffsetStateMachine(
+                    table, leadership, new NoSnapshots(), EntryEffects.none(table), fault -> {}));
+
+            assertThat(replica.start(options)).isTrue();
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> leadership.view().isLeader());
+            assertThat(replica.node().getRaftOptions().isStepDownWhenVoteTimedout())
+                    .isTrue();
+        }
+    }
+
+    /** Pauses this thread where a candidate has released JRaft's lock, until the vote timer has changed the node's state. */
+    private static void pauseFirstElection(Node node) {
+        Thread starter = Thread.currentThread();
+        try {
+            Field field = node.getClass().getDeclaredField("logManager");
+            field.setAccessible(true);
+            Object log = field.get(node);
+            field.set(
+                    node,
+                    Proxy.newProxyInstance(
+                            node.getClass().getClassLoader(),
+                            new Class<?>[] {field.getType()},
+                            (proxy, method, arguments) -> {
+                                if (Thread.currentThread().equals(starter)
+                                        && method.getName().equals("getLastLogId")) {
+                                    await().atMost(Duration.ofMinutes(1))
+                                            .until(() -> node.getNodeState() != State.STATE_CANDIDATE);
+                                }
+                                return method.invoke(log, arguments);
+                            }));
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("JRaft's node has no logManager", e);
+        }
     }
 
     private StoreSettings settings() {
