@@ -105,7 +105,8 @@ class PackageTest {
             assertThat(tidemark(java, "cluster", "status", "--server", server, "--output", "json"))
                     .contains("\"version\":\"" + version() + "\"");
             assertThat(node.stop()).isZero();
-            assertThat(node.output()).doesNotContain("WARNING:");
+            assertThat(node.output()).doesNotContain("WARNING:", "CompileCommand");
+            assertThat(unpacked.resolve("bin/lib/server.compiler")).isNotEmptyFile();
         }
         assertThat(tidemark(java, "dump-log", home.toString())).contains("CommitOffsets");
     }

@@ -26,7 +26,7 @@ class CompilerCommandsTest {
 
     @Test
     void everyPatternForTidemarkMatchesAMethod() throws IOException {
-        Pattern command = Pattern.compile("(io/tidemark/\\S+)\\.(\\S+)");
+        Pattern command = Pattern.compile("(io/tidemark/[\\w/$]+)\\.(\\S+)");
 
         assertThat(command.matcher(Files.readString(FILE)).results())
                 .isNotEmpty()
