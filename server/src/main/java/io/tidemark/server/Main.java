@@ -2,6 +2,7 @@ package io.tidemark.server;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.tidemark.core.version.BuildVersion;
+import io.tidemark.raft.storage.StorageClasses;
 import io.tidemark.raft.thread.Threads;
 import java.security.Security;
 import java.time.Duration;
@@ -24,6 +25,7 @@ public final class Main {
             System.out.println("tidemark " + BuildVersion.CURRENT);
             return;
         }
+        Threads.create("storage-classes", StorageClasses::initialize).start();
         exit(new ReplicatedStoreFactory(), arguments);
     }
 

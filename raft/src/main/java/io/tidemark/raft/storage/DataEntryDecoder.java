@@ -34,7 +34,7 @@ final class DataEntryDecoder {
         this.end = end;
     }
 
-    /** Decodes the first {@code length} bytes, or returns null if they have any other form. */
+    /** Decodes the first {@code length} bytes, or returns null if they have any other form. The entry shares the array. */
     static @Nullable LogEntry decode(byte[] bytes, int length) {
         if (length < PREFIX.length || !Arrays.equals(bytes, 0, PREFIX.length, PREFIX, 0, PREFIX.length)) {
             return null;
@@ -49,7 +49,7 @@ final class DataEntryDecoder {
         LogEntry entry = new LogEntry(EntryType.ENTRY_TYPE_DATA);
         entry.getId().setIndex(index);
         entry.getId().setTerm(term);
-        entry.setData(ByteBuffer.wrap(Arrays.copyOfRange(bytes, fields.at, length)));
+        entry.setData(ByteBuffer.wrap(bytes, fields.at, length - fields.at).slice());
         return entry;
     }
 

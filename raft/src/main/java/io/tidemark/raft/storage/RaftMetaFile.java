@@ -16,6 +16,11 @@ final class RaftMetaFile {
     record Promise(long term, PeerId votedFor) {
 
         static final Promise NONE = new Promise(0, PeerId.emptyPeer());
+
+        /** Avoids {@code equals}, whose first call on a record would slow a node's start. */
+        boolean isNone() {
+            return term == NONE.term && votedFor.equals(NONE.votedFor);
+        }
     }
 
     private final TwoBlockFile file;

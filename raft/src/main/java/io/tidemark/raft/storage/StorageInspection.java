@@ -70,7 +70,7 @@ public final class StorageInspection {
                 readSnapshot(directory, tables).map(SavedTable::index).orElse(0L);
         boolean used = snapshotIndex > 0;
         if (Files.exists(directory.raftMetaFile())) {
-            used |= !readPromise(directory).equals(RaftMetaFile.Promise.NONE);
+            used |= !readPromise(directory).isNone();
         } else {
             missing.add(directory.raftMetaFile());
         }

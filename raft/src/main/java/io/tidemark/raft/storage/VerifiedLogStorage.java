@@ -168,7 +168,12 @@ final class VerifiedLogStorage implements LogStorage {
         log = verified.log();
         tail = verified.tail();
         end = openedEnd;
-        LOG.info("verified the log: first={} last={} directory={}", firstIndex, extent.last(), directory.log());
+        LOG.info(
+                "verified the log: first={} last=Place[index={}, term={}] directory={}",
+                firstIndex,
+                lastIndex,
+                extent.last().term(),
+                directory.log());
     }
 
     @Override

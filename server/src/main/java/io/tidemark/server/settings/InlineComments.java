@@ -16,8 +16,8 @@ final class InlineComments {
 
     private final List<String> pathKeys = new Keys()
             .all().stream()
-                    .filter(setting -> setting.kind().equals(Kinds.PATH_KIND)
-                            || setting.kind().equals(Kinds.FILE_KIND))
+                    .filter(setting -> setting.kind().readsLike(Kinds.PATH_KIND)
+                            || setting.kind().readsLike(Kinds.FILE_KIND))
                     .map(Setting::name)
                     .toList();
 

@@ -127,13 +127,14 @@ final class Kinds {
     private static List<MemberAddress> members(String text) {
         List<MemberAddress> members = new ArrayList<>();
         Set<String> nodeIds = new HashSet<>();
-        Set<HostPort> addresses = new HashSet<>();
+        // Texts, because the first call of a record's hashCode would slow a node's start.
+        Set<String> addresses = new HashSet<>();
         for (String member : text.split(",", -1)) {
             int equals = member.indexOf('=');
             requireValue(equals > 0);
             String nodeId = nodeId(member.substring(0, equals).strip());
             HostPort address = hostPort(member.substring(equals + 1).strip());
-            requireValue(nodeIds.add(nodeId) && addresses.add(address));
+            requireValue(nodeIds.add(nodeId) && addresses.add(address.host() + " " + address.port()));
             members.add(new MemberAddress(nodeId, address.host(), address.port()));
         }
         requireValue(members.size() <= MEMBERS_MAX);

@@ -32,6 +32,11 @@ record Setting<T>(String name, @Nullable String defaultText, Kind<T> kind) {
             }
         }
 
+        /** Whether both have the same reader. The first call of a record's {@code equals} would slow a node's start. */
+        boolean readsLike(Kind<?> other) {
+            return reader.equals(other.reader);
+        }
+
         /** The value of an {@linkplain #accepts accepted} text. */
         T value(String text) {
             return reader.apply(text);
