@@ -27,6 +27,7 @@ class SimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aSeededBugIsFoundAndReducedToAFewEvents(Setup.Bug bug) {
         OptionalLong failing = LongStream.range(0, SEEDS_PER_BUG_MAX)
+                .map(tried -> (likelySeed(bug) + tried) % SEEDS_PER_BUG_MAX)
                 .filter(seed -> Script.of(seed, bug)
                         .failure()
                         .filter(symptoms(bug)::contains)
@@ -36,6 +37,18 @@ class SimulationTest {
 
         assertThat(failing).isPresent();
         assertThat(Script.of(failing.orElseThrow(), bug).minimize().events()).hasSizeLessThan(25);
+    }
+
+    /** Returns where the search starts. An outdated value only makes it slower. */
+    private static long likelySeed(Setup.Bug bug) {
+        return switch (bug) {
+            case LOG_NOT_COMPARED -> 85;
+            case REPLACED_FILE_IGNORED -> 243;
+            case CLAMP_SAVED -> 400;
+            case REPLACED_DELAY_FILE_IGNORED -> 574;
+            case RISK_IGNORED -> 758;
+            default -> 0;
+        };
     }
 
     private static Set<Violation.Kind> symptoms(Setup.Bug bug) {
