@@ -15,3 +15,6 @@ runs:
       with:
         init-shell: none
         post-cleanup: none
+    # Some tests run a node as the user "nobody", who must be able to reach the checkout.
+    - run: chmod o+x "$HOME"
+      shell: bash

@@ -1,16 +1,23 @@
 package io.tidemark.server.http;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.tidemark.failover.cluster.Browser;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The base of the web page's tests: one browser per class, and one served page per test. */
 abstract class PageInBrowser {
+
+    /** Not an assumption in {@link #open}, because Surefire would then count no skipped tests. */
+    @RegisterExtension
+    static final ExecutionCondition NEEDS_BROWSER = context -> Browser.isInstalled()
+            ? ConditionEvaluationResult.enabled("a browser is installed")
+            : ConditionEvaluationResult.disabled(Browser.NOT_INSTALLED);
 
     static Browser browser;
 
@@ -18,7 +25,6 @@ abstract class PageInBrowser {
 
     @BeforeAll
     static void open() throws Exception {
-        assumeTrue(Browser.isInstalled(), Browser.NOT_INSTALLED);
         browser = Browser.open();
     }
 
