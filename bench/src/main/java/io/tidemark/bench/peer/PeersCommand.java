@@ -26,6 +26,8 @@ import picocli.CommandLine.Spec;
             "Benchmarks Tidemark and comparable systems in turn, with the same workloads on this "
                     + "machine. Writes a table (peers.md, peers.json) and a chart (peers.svg).",
             "",
+            "Measures the etcd on the PATH. Without one, it downloads Debian's package, which may be old.",
+            "",
             "Machine performance varies from day to day, so compare figures only within one run."
         },
         exitCodeListHeading = "%nExit codes:%n",

@@ -114,13 +114,27 @@ record PeersResults(String command, String commit, String machine, String ended,
         lines.addAll(table.markdown());
         rows.stream().filter(Row::isOurs).findFirst().ifPresent(ours -> {
             ratios(ours, lines);
-            lines.addAll(new PeersTargets(ours, rows).lines());
+            lines.add("");
+            lines.addAll(ownWorkloads(ours).markdown());
         });
         rows.stream()
                 .filter(row -> !row.skipped().isEmpty())
                 .forEach(row -> lines.addAll(List.of("", "%s: %s".formatted(row.title(), row.skipped()))));
         lines.addAll(List.of("", "![commits/s](peers.svg)"));
         return lines;
+    }
+
+    private static Table ownWorkloads(Row ours) {
+        Table table = new Table().left("Tidemark only", "load").right("positions/s (p50, p99)");
+        table.row(
+                Work.COLD.title(),
+                "seconds 6 to 14 of a load that starts when a new cluster has a leader",
+                ours.medianText(Work.COLD));
+        table.row(
+                Work.PLUGIN.title(),
+                "8 simulated brokers, each with one write of 1,024 positions in flight",
+                ours.medianText(Work.PLUGIN));
+        return table;
     }
 
     private void ratios(Row ours, List<String> lines) {

@@ -57,12 +57,23 @@ public record Work(int connections, int inFlight, Kind kind) {
             throws IOException, InterruptedException {
         ClusterNode leader = cluster.awaitAllFollow();
         Speed speed = kind == Kind.PLUGIN
-                ? BrokerWrites.measure(cluster, this, warmUp, counted)
+                ? measureBrokers(cluster, warmUp, counted)
                 : FramesLoad.measure(leader.address(), directory, this, warmUp, counted);
         if (!cluster.awaitAllFollow().equals(leader)) {
             throw new IOException("the leader changed during " + title());
         }
         return speed;
+    }
+
+    /** Runs one broker per connection. Returns the throughput in positions, and the latency of a write. */
+    private Speed measureBrokers(LocalCluster cluster, Duration warmUp, Duration counted)
+            throws IOException, InterruptedException {
+        try (BrokerWrites brokers = new BrokerWrites(cluster, connections, inFlight)) {
+            brokers.attach();
+            Speed writes = ClosedLoop.run(connections, warmUp, counted, brokers::write);
+            brokers.verify();
+            return new Speed(writes.perSecond() * inFlight, writes.p50Millis(), writes.p99Millis());
+        }
     }
 
     /** Its name in tables, such as 8 x 64. */

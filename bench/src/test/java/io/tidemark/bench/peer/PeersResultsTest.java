@@ -47,18 +47,15 @@ class PeersResultsTest {
     }
 
     @Test
-    void comparesAColdClusterWithTheWarmBrokerAndMarksMisses() throws IOException {
-        PeersResults.Round ours =
-                new PeersResults.Round(Map.of("cold 8 x 64", new Speed(110, 1, 2), "8 x 64", new Speed(200, 1, 2)));
-        PeersResults.Round theirs = new PeersResults.Round(Map.of("8 x 64", new Speed(100, 1, 2)));
-        PeersResults both = PeersResults.endingNow("scripts/peers", "abc", "2 processors")
-                .with(new PeersResults.Row("Tidemark x", "somewhere", "", List.of(ours)))
-                .with(new PeersResults.Row("RocketMQ broker", "somewhere", "", List.of(theirs)));
+    void reportsTheWorkloadsThatOnlyTidemarkTakes() throws IOException {
+        PeersResults.Round round = new PeersResults.Round(
+                Map.of("cold 8 x 64", new Speed(110, 1, 2), "plug-in 8 x 1024", new Speed(200, 3, 4)));
+        PeersResults ours = PeersResults.endingNow("scripts/peers", "abc", "2 processors")
+                .with(new PeersResults.Row("Tidemark x", "somewhere", "", List.of(round)));
 
-        assertThat(Files.readAllLines(both.write(directory)))
-                .contains("| cold 8 x 64 | at least 1.0 x RocketMQ | 1.10 |")
-                .contains("| 8 x 64 | at least 2.5 x RocketMQ | **2.00** |")
-                .contains("| 1 x 64 | at least 8.0 x etcd | - |");
+        assertThat(Files.readAllLines(ours.write(directory)))
+                .anyMatch(line -> line.startsWith("| cold 8 x 64 |") && line.endsWith("| 110 (1.00, 2.0) |"))
+                .anyMatch(line -> line.startsWith("| plug-in 8 x 1024 |") && line.endsWith("| 200 (3.00, 4.0) |"));
     }
 
     @Test
