@@ -30,6 +30,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * Measures how long a cleanly stopped follower takes from its start until it serves a linearizable query, while the other
@@ -39,11 +40,9 @@ import org.openjdk.jmh.annotations.Warmup;
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Warmup(iterations = 1)
-@Measurement(iterations = ClusterRestartBenchmark.RESTARTS)
+@Measurement(iterations = 10)
 @Fork(1)
 public class ClusterRestartBenchmark {
-
-    static final int RESTARTS = 5;
 
     private static final int NODES = 3;
     private static final int BATCH = 8_192;
@@ -114,13 +113,12 @@ public class ClusterRestartBenchmark {
     }
 
     @Benchmark
-    public long untilItResponds(Memory memory) throws InterruptedException, IOException {
+    public long untilItResponds(Memory memory, BenchmarkParams run) throws InterruptedException, IOException {
         follower().start();
         while (true) {
             try (TidemarkConnection connection = follower().connect()) {
                 long revision = connection.query(key, Consistency.LINEARIZABLE).revision();
-                // JMH sums the values of all iterations.
-                memory.residentMebibytes = follower().residentBytes() / MEBIBYTE / RESTARTS;
+                memory.residentMebibytes = EventCounters.share(follower().residentBytes() / MEBIBYTE, run);
                 return revision;
             } catch (TidemarkException e) {
                 if (!follower().isRunning()) {

@@ -26,15 +26,13 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(2)
 public class CommandCodecBenchmark {
 
-    private static final long TIME_MILLIS = 1_700_000_000_000L;
-
     /** Positions of the batch, in rows of 8. */
     @Param({"1", "64", "1024"})
     public int positions = 1;
 
     private PositionSet batch = new PositionSet(1);
     private CommitOffsets command =
-            new CommitOffsets.Builder().put("topic@group", 0, 0).build(TIME_MILLIS);
+            new CommitOffsets.Builder().put("topic@group", 0, 0).build(PositionSet.TIME_MILLIS);
     private byte[] bytes = {};
 
     /** Makes the command that is encoded, and the bytes that are decoded. */
@@ -51,7 +49,7 @@ public class CommandCodecBenchmark {
         for (int i = 0; i < positions; i++) {
             builder.put(batch.row(i), batch.queueId(i), batch.offset(i));
         }
-        return builder.build(TIME_MILLIS);
+        return builder.build(PositionSet.TIME_MILLIS);
     }
 
     @Benchmark

@@ -1,8 +1,9 @@
 package io.tidemark.bench.micro;
 
-import io.tidemark.core.offset.OffsetTable;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -14,20 +15,19 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * What a table takes of the heap: {@code bytesPerPosition}, keys included, in rows of eight queues. The time is that of
- * building it.
+ * building it, with two full garbage collections.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Warmup(iterations = 1)
-@Measurement(iterations = FootprintBenchmark.TABLES)
+@Measurement(iterations = 5)
 @Fork(value = 1, jvmArgsAppend = "-Xmx3g")
 public class FootprintBenchmark {
-
-    static final int TABLES = 3;
 
     /** Positions of the table. */
     @Param({"1000000", "10000000"})
@@ -42,16 +42,29 @@ public class FootprintBenchmark {
     }
 
     @Benchmark
-    public void build(Footprint footprint) {
-        // JMH sums the values of all iterations.
-        footprint.bytesPerPosition = bytesPerPosition(positions) / TABLES;
+    public void build(Footprint footprint, BenchmarkParams run) {
+        footprint.bytesPerPosition = EventCounters.share(bytesPerPosition(positions), run);
+    }
+
+    @Benchmark
+    public void buildInRocketMq(Footprint footprint, BenchmarkParams run) {
+        double bytes = retainedBytes(() -> new RocketMqOffsets().fill(new PositionSet(positions)));
+        footprint.bytesPerPosition = EventCounters.share(bytes / positions, run);
     }
 
     /** Builds a table, and returns by how many bytes per position the heap grows. */
     public static double bytesPerPosition(int positions) {
+        return retainedBytes(() -> new PositionSet(positions).table()) / positions;
+    }
+
+    private static double retainedBytes(Supplier<Object> build) {
         long before = usedBytes();
-        OffsetTable table = new PositionSet(positions).table();
-        return (double) (usedBytes() - before) / table.positions();
+        Object table = build.get();
+        try {
+            return (double) (usedBytes() - before);
+        } finally {
+            Reference.reachabilityFence(table);
+        }
     }
 
     /** After a collection, so that only what is reachable counts. */

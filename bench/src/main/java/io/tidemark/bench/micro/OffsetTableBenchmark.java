@@ -2,6 +2,7 @@ package io.tidemark.bench.micro;
 
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -102,7 +103,8 @@ public class OffsetTableBenchmark {
         table.apply(index, 1, index, editor -> {
             for (int i = 0; i < ENTRY_POSITIONS; i++) {
                 int position = choice.nextInt(positions);
-                editor.put(set.row(position), set.queueId(position), index);
+                // Builds the key, as RocketMQ's commit does.
+                editor.put(RowKey.of("", set.topic(position), set.group(position)), set.queueId(position), index);
             }
         });
     }

@@ -3,6 +3,7 @@ package io.tidemark.bench.micro;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import java.util.Arrays;
 
 /** A number of positions in rows of eight queues each, numbered from 0. */
 final class PositionSet {
@@ -10,18 +11,32 @@ final class PositionSet {
     private static final int QUEUES = 8;
     private static final int GROUPS_OF_TOPIC = 50;
     private static final long OFFSET_FIRST = 1_000_000_000L;
-    private static final long TIME_MILLIS = 1_700_000_000_000L;
+    static final long TIME_MILLIS = 1_700_000_000_000L;
 
     private final int positions;
+    private final String[] topics;
+    private final String[] groups = new String[GROUPS_OF_TOPIC];
     private final String[] rows;
 
     PositionSet(int positions) {
         this.positions = positions;
         rows = new String[(positions + QUEUES - 1) / QUEUES];
-        for (int row = 0; row < rows.length; row++) {
-            rows[row] = RowKey.of(
-                    "", "topic-%05d".formatted(row / GROUPS_OF_TOPIC), "group-%03d".formatted(row % GROUPS_OF_TOPIC));
-        }
+        topics = new String[(rows.length + GROUPS_OF_TOPIC - 1) / GROUPS_OF_TOPIC];
+        Arrays.setAll(topics, topic -> "topic-%05d".formatted(topic));
+        Arrays.setAll(groups, group -> "group-%03d".formatted(group));
+        Arrays.setAll(rows, row -> RowKey.of("", topic(row * QUEUES), group(row * QUEUES)));
+    }
+
+    int size() {
+        return positions;
+    }
+
+    String topic(int position) {
+        return topics[position / QUEUES / GROUPS_OF_TOPIC];
+    }
+
+    String group(int position) {
+        return groups[position / QUEUES % GROUPS_OF_TOPIC];
     }
 
     String row(int position) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,7 +35,28 @@ class BenchmarksTest {
 
     @Test
     void tableCodecAndSnapshotBenchmarksProduceResults() throws RunnerException {
-        assertEachRuns(small().exclude(OF_CLUSTERS).param("positions", "1000").build());
+        Collection<RunResult> results = assertEachRuns(
+                small().exclude(OF_CLUSTERS).param("positions", "1000").build());
+
+        List<String> rows = ScoreTable.of(results).markdown().stream().skip(2).toList();
+        assertThat(rows).anyMatch(row -> row.startsWith("| OffsetTable.queryBeside | positions=1000 | ops/s |"));
+        assertThat(rows)
+                .as("the rows with a score of RocketMQ")
+                .filteredOn(row -> !row.endsWith("| |"))
+                .map(row -> row.replaceAll(" [-\\d.,]+ ", " N "))
+                .containsExactlyInAnyOrder(
+                        "| OffsetTable.commitByOne | positions=1000 | ops/s | N | N |",
+                        "| Snapshot.write | positions=1000 | ms/op | N | N |",
+                        "| Snapshot.load | positions=1000 | ms/op | N | N |",
+                        "| Footprint.build | positions=1000 | ms/op | N | N |",
+                        "| Footprint.build | positions=1000 | heap bytes/position | N | N |");
+    }
+
+    @Test
+    void errorHasThePrecisionOfItsScore() {
+        assertThat(ScoreTable.cell(12_345.6, 78.9)).isEqualTo("12,346 ± 79");
+        assertThat(ScoreTable.cell(0.012345, 0.00071)).isEqualTo("0.0123 ± 0.0007");
+        assertThat(ScoreTable.cell(1.5, Double.NaN)).isEqualTo("1.50");
     }
 
     @Test
@@ -46,7 +68,7 @@ class BenchmarksTest {
                 .build());
     }
 
-    private static void assertEachRuns(Options options) throws RunnerException {
+    private static Collection<RunResult> assertEachRuns(Options options) throws RunnerException {
         Set<String> run = new TreeSet<>();
         Collection<RunResult> results = new Runner(options).run();
         for (RunResult result : results) {
@@ -63,6 +85,7 @@ class BenchmarksTest {
                         options.getExcludes())
                 .forEach(entry -> all.add(entry.getUsername()));
         assertThat(run).isEqualTo(all).isNotEmpty();
+        return results;
     }
 
     /** In this process, since a class path of a test would reach another one only in part. */
