@@ -8,41 +8,16 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The batcher's shared state: the queued writes, the batches in flight, and the current leader. Any thread may add
- * writes and settle batches. Batches are built and proposed in <em>turns</em>, outside the lock. Only the thread that has
- * the turn accesses the queue's backlog during it.
+ * writes and settle batches. The batcher's thread builds and proposes batches in <em>turns</em>, outside the lock. No
+ * other thread accesses the queue's backlog during a turn.
  */
 final class BatcherState {
 
-    /*
-     * Turns. At most one thread builds and proposes a batch at a time, and that thread "has the turn". Usually it is
-     * the batcher's own thread. But if that thread is asleep, a submitting thread on the leader takes the turn and
-     * proposes a small batch inline. This saves a thread wake-up, which matters when one commit is in flight at a time.
-     * Under load, the batcher's thread does nearly all the work.
-     *
-     *               signal(): work is due               awaitTurn(): work is due
-     *      NONE  ------------------------>  SIGNALLED  -------------------------->  TAKEN
-     *      |  ^  <------------------------                                          ^   |
-     *      |  |   awaitTurn(): nothing due                                          |   |
-     *      |  +-------------------------------- endTurn() --------------------------|---+
-     *      +------------- takeInlineTurn(), or awaitTurn() after a timeout ---------+
-     *
-     * No wake-up is lost. A thread that adds a write in state NONE calls takeInlineTurn() afterwards. In the other two
-     * states, the holder of the turn collects the new writes under the lock before the state returns to NONE, and
-     * signals the batcher's thread if work is due.
-     */
-
     /** Delay before a returned batch is retried, in nanoseconds. A return usually means a leader change. */
     private static final long RETURNED_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-
-    /**
-     * Largest batch, in positions, that a submitting thread proposes inline. Kept small because
-     * that thread may be an event loop.
-     */
-    private static final int INLINE_POSITIONS_MAX = 64;
 
     /**
      * The time between two rounds of writes that may wait. Each round costs three fsyncs and many thread wake-ups, however
@@ -60,10 +35,14 @@ final class BatcherState {
     private final Condition changed = lock.newCondition();
 
     /**
-     * This field and those below are written under the lock. Invariant: while no thread has the turn, no work is due before
-     * {@link #wakesAtNanos}, except for writes that were added since. Their submitter checks for work after its last write.
+     * Whether the batcher's thread waits and has not been signalled. This field and those below are written under the lock.
+     * Invariant: while it is set, no work is due before {@link #wakesAtNanos}, except for writes that were added since.
+     * Their submitter calls {@link #wakeIfDue} after its last write, so no wake-up is lost.
      */
-    private volatile Holder holder = Holder.SIGNALLED;
+    private volatile boolean asleep;
+
+    /** Whether a turn is running. It may hold writes that are neither in the queue nor in the window. */
+    private boolean inTurn;
 
     /** The time at which the batcher's thread wakes up without a signal. */
     private long wakesAtNanos;
@@ -90,16 +69,6 @@ final class BatcherState {
 
     /** Set when the final turn has collected the returned batches. */
     private boolean ended;
-
-    /** The thread that has the turn. */
-    private enum Holder {
-        /** No thread; the batcher's thread is asleep. */
-        NONE,
-        /** The batcher's thread, which was signalled and is not yet awake. */
-        SIGNALLED,
-        /** A running thread. It may hold writes that are neither in the queue nor in the window. */
-        TAKEN
-    }
 
     /**
      * The work of one turn.
@@ -152,7 +121,7 @@ final class BatcherState {
 
     /** Whether the batcher's thread is asleep, so that a new write needs a wake-up. */
     boolean isIdle() {
-        return holder == Holder.NONE;
+        return asleep;
     }
 
     int entriesInFlight() {
@@ -166,21 +135,18 @@ final class BatcherState {
 
     // --- turns ----------------------------------------------------------------------------------------------------
 
-    /** Blocks the batcher's thread until work is due and the turn is free, then takes the turn. */
+    /** Blocks the batcher's thread until work is due, then starts a turn. */
     Turn awaitTurn() {
         lock.lock();
         try {
             while (true) {
                 long now = nanoTime.getAsLong();
-                wakesAtNanos = Long.MAX_VALUE;
-                if (holder != Holder.TAKEN) {
-                    queue.collect();
-                    if (isWorkDue(now)) {
-                        return take(now);
-                    }
-                    holder = Holder.NONE;
-                    wakesAtNanos = nextWorkNanos(now);
+                queue.collect();
+                asleep = !isWorkDue(now);
+                if (!asleep) {
+                    return take(now);
                 }
+                wakesAtNanos = nextWorkNanos(now);
                 try {
                     changed.awaitNanos(wakesAtNanos == Long.MAX_VALUE ? Long.MAX_VALUE : wakesAtNanos - now);
                 } catch (InterruptedException e) {
@@ -192,29 +158,17 @@ final class BatcherState {
         }
     }
 
-    /**
-     * Takes the turn for a submitting thread if the work is short. Otherwise returns null, and wakes
-     * the batcher's thread if work is due.
-     */
-    @Nullable
-    Turn takeInlineTurn() {
+    /** Wakes the batcher's thread if the added writes make work due before its next wake-up. */
+    void wakeIfDue() {
         lock.lock();
         try {
-            if (holder != Holder.NONE) {
-                return null;
+            if (asleep) {
+                queue.collect();
+                long now = nanoTime.getAsLong();
+                if (isWorkDue(now) || nextWorkNanos(now) < wakesAtNanos) {
+                    signal();
+                }
             }
-            queue.collect();
-            long now = nanoTime.getAsLong();
-            boolean quick = !queue.isEmpty()
-                    && leadership.isLeader()
-                    && mayPropose(now)
-                    && queue.positions() <= INLINE_POSITIONS_MAX
-                    && !builder.needsTableLookup(queue.head());
-            if (quick) {
-                return take(now);
-            }
-            leaveTurn();
-            return null;
         } finally {
             lock.unlock();
         }
@@ -224,26 +178,15 @@ final class BatcherState {
     void endTurn() {
         lock.lock();
         try {
-            leaveTurn();
+            inTurn = false;
+            changed.signalAll(); // drain() waits for this
         } finally {
             lock.unlock();
         }
     }
 
-    /** Releases the turn, and wakes the batcher's thread if work is due before its next wake-up. */
-    private void leaveTurn() {
-        holder = Holder.NONE;
-        queue.collect();
-        long now = nanoTime.getAsLong();
-        if (rejecting || isWorkDue(now) || nextWorkNanos(now) < wakesAtNanos) {
-            signal();
-        }
-    }
-
     private void signal() {
-        if (holder == Holder.NONE) {
-            holder = Holder.SIGNALLED;
-        }
+        asleep = false;
         changed.signalAll();
     }
 
@@ -272,7 +215,7 @@ final class BatcherState {
     }
 
     private Turn take(long now) {
-        holder = Holder.TAKEN;
+        inTurn = true;
         boolean moved = leadershipMoved;
         leadershipMoved = false;
         List<ProposedBatch> returned = window.takeReturned();
@@ -409,7 +352,7 @@ final class BatcherState {
         lock.lock();
         try {
             rejecting = true;
-            return await(() -> queue.nothingWaits() && holder != Holder.TAKEN && window.isSettled(), timeout);
+            return await(() -> queue.nothingWaits() && !inTurn && window.isSettled(), timeout);
         } finally {
             lock.unlock();
         }

@@ -21,8 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Builds the next log entry from the head of the queue: either a batch of commits or one change (any other write, such
- * as a reset or a delete). Rejects writes that must not be proposed. Used only by the thread that is proposing for the
- * batcher.
+ * as a reset or a delete). Rejects writes that must not be proposed. Used only by the batcher's thread.
  */
 public final class CommitBatchBuilder {
 
@@ -118,14 +117,6 @@ public final class CommitBatchBuilder {
      */
     boolean nearsBound(PendingWrite head, long positionsInFlight) {
         return capacity.isNearlyFull(positionsInFlight + Math.max(positionsPerEntry, head.newPositionsMax()));
-    }
-
-    /**
-     * Whether validating this write requires reading the table. Reading the table can block while the state machine
-     * applies an entry.
-     */
-    boolean needsTableLookup(PendingWrite next) {
-        return next instanceof PendingChange || table.held() > 0 || nearsBound(next, 0) || capacity.isOutOfMemory();
     }
 
     /**

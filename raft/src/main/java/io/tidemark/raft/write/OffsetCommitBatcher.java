@@ -63,9 +63,9 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     private final Thread thread;
 
     /** A single instance, so that {@code afterBurst} can recognize a repeated submission. */
-    private final Runnable burstEnded = this::burstEnded;
+    private final Runnable burstEnded;
 
-    /** Sequence number of the next batch. Accessed only during a turn. */
+    /** Sequence number of the next batch. Accessed only by the batcher's thread. */
     private long nextSequence;
 
     /**
@@ -111,6 +111,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
                 leadership.view(),
                 limits.orphanTimeout(),
                 nanoTime);
+        this.burstEnded = state::wakeIfDue;
         this.thread = Threads.create("tidemark-batcher", this::run);
         leadership.watch(state::leadershipChanged);
     }
@@ -198,13 +199,6 @@ public final class OffsetCommitBatcher implements AutoCloseable {
             turn = state.awaitTurn();
             carryOut(turn);
         } while (!turn.last());
-    }
-
-    private void burstEnded() {
-        BatcherState.Turn turn = state.takeInlineTurn();
-        if (turn != null) {
-            carryOut(turn);
-        }
     }
 
     /** Runs one turn: settles expired work and proposes at most one batch. */

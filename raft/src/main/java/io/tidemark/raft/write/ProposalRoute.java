@@ -2,7 +2,7 @@ package io.tidemark.raft.write;
 
 /**
  * A path from the batcher to the Raft log. On a leader, the route leads to the local Raft node. On a follower, it leads
- * to the leader's batcher. Called by one thread at a time.
+ * to the leader's batcher. Called only by the batcher's thread.
  */
 public interface ProposalRoute {
 

@@ -15,8 +15,6 @@ import io.tidemark.raft.write.OffsetCommitBatcher.BatchLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -38,7 +36,6 @@ abstract class BatcherFixture {
     final LinkedBlockingQueue<ProposedBatch> forwarded = new LinkedBlockingQueue<>();
     private final List<Throwable> faults = new ArrayList<>();
     final List<String> observed = new CopyOnWriteArrayList<>();
-    final Set<Thread> proposers = ConcurrentHashMap.newKeySet();
     long heapBytesMax = Long.MAX_VALUE;
     Executor afterBurst = Runnable::run;
     OffsetCommitBatcher batcher = start(1, 1000, 1000);
@@ -54,10 +51,7 @@ abstract class BatcherFixture {
                         () -> TIME_MILLIS,
                         () -> false,
                         NO_SPACE),
-                batch -> {
-                    proposers.add(Thread.currentThread());
-                    ownLog.add(batch);
-                },
+                ownLog::add,
                 forwarded::add,
                 leadership,
                 nanos::get,

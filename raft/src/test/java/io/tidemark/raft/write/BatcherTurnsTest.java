@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** Many threads that bring commits, and so take turns with the batcher's own; replay with {@code -Dtidemark.test.seed=N}. */
+/** Many threads submit commits while the batcher's thread sleeps and wakes; replay with {@code -Dtidemark.test.seed=N}. */
 class BatcherTurnsTest {
 
     private static final int CLIENTS = 4;

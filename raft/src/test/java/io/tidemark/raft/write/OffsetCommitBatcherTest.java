@@ -62,26 +62,6 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         assertThat(offsets(next(ownLog).command())).containsExactly(1L, 2L, 3L);
     }
 
-    @Test
-    void submitterProposesSmallBatchesInlineWhileTheBatcherIsIdle() throws InterruptedException {
-        leadership.lead(1);
-        long revision = 0;
-        for (int i = 0; i < 1_000 && !proposers.contains(Thread.currentThread()); i++) {
-            // The batcher may have been on its feet.
-            RecordingCommit few = commit("few", "a", 1);
-            next(ownLog).applied(++revision, 1);
-            assertThat(few.result()).isEqualTo("committed@" + revision);
-        }
-        assertThat(proposers).contains(Thread.currentThread());
-        proposers.clear();
-        for (int i = 0; i < 100; i++) {
-            RecordingCommit many = new RecordingCommit("many", queuesOf("a", 65));
-            batcher.submit(many.pending(batcher.deadlineFromNow()));
-            next(ownLog).applied(++revision, 65);
-        }
-        assertThat(proposers).doesNotContain(Thread.currentThread()).hasSize(1);
-    }
-
     private static Position[] queuesOf(String topic, int queues) {
         return IntStream.range(0, queues)
                 .mapToObj(queueId -> position(topic, queueId, 1))
