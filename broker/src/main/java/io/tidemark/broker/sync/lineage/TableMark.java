@@ -5,6 +5,7 @@ import io.tidemark.broker.sync.port.Environment;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -50,6 +51,9 @@ public final class TableMark {
     /** Whether another broker's row has replaced this one since {@link #acceptRow}. Guarded by this object. */
     private boolean replaced;
 
+    /** How many such rows have been accepted. Guarded by this object. */
+    private long copies;
+
     /** The buckets whose stamps were renewed since {@link #restart}. Guarded by this object. */
     private final BitSet renewed = new BitSet();
 
@@ -82,6 +86,7 @@ public final class TableMark {
 
     /** Takes the current row for this broker's own. */
     public synchronized void acceptRow() {
+        copies += isReplaced() ? 1 : 0;
         knownBranch = get(BRANCH);
         knownStore = get(STORE);
         replaced = false;
@@ -173,9 +178,17 @@ public final class TableMark {
         }
     }
 
-    /** Records that a comparison has found a row moved back, unless a copy of another broker's table did that. */
-    public synchronized void renew(String row) {
-        if (!isReplaced()) {
+    /**
+     * Returns a listener for the rows that a comparison finds moved back. It records nothing after a copy of another broker's table,
+     * because a comparison can outlast the term that the copy ends.
+     */
+    public synchronized Consumer<String> rewindListener() {
+        long copiesBefore = copies;
+        return row -> rewound(row, copiesBefore);
+    }
+
+    private synchronized void rewound(String row, long copiesBefore) {
+        if (!isReplaced() && copies == copiesBefore) {
             renew(Stamps.bucketsOf(Collections.singleton(row)));
         }
     }

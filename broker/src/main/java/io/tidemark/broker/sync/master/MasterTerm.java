@@ -29,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -131,9 +132,10 @@ public final class MasterTerm implements Term {
 
     private Origin newOrigin(long cut) {
         Origin next = new Origin(context, cut);
+        Consumer<String> listener = context.mark.rewindListener();
         next.table.onRewind(row -> {
             branch();
-            context.mark.renew(row);
+            listener.accept(row);
         });
         return next;
     }

@@ -117,7 +117,7 @@ final class IncomingChanges {
                 ownChanges.remove(queueId);
             } else if (!movedHere) {
                 if (own != null && change.offset(i) < own) {
-                    context.mark.renew(name);
+                    context.mark.rewindListener().accept(name);
                 }
                 context.offsets.commit(name, queueId, clamp(name, queueId, change.offset(i)));
             }

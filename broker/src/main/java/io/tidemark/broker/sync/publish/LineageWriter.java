@@ -45,6 +45,11 @@ public final class LineageWriter {
     private long durableMark;
     private long marks;
 
+    /** The log position of the last deletion of a topic that the last full scan includes, and that Tidemark's rows include. */
+    private long scannedDeletion;
+
+    private long writtenDeletion;
+
     /** @param ancestors the versions that the branch descends from, newest first */
     public LineageWriter(Context context, Claim claim, Evidence evidence, long branch, List<Version> ancestors) {
         this.context = context;
@@ -52,6 +57,7 @@ public final class LineageWriter {
         this.branch = branch;
         this.inheritedDeletion = Math.min(evidence.lineage.topicDeletedPosition, evidence.provenPosition);
         this.ancestors = ancestors;
+        this.writtenDeletion = inheritedDeletion;
         this.durable = claim.lineage;
         this.ownsAll = evidence.log == Decision.Log.SAME;
         this.stamps = evidence.lineage.stamps;
@@ -67,6 +73,10 @@ public final class LineageWriter {
         return durable;
     }
 
+    void beforeFullScan() {
+        scannedDeletion = context.store.topicDeletedPosition();
+    }
+
     /** @param mark the mark that the write completes, or 0 if more writes of its batch follow */
     String next(HoldBack holdBack, long mark, DelayOffsets delays, Stamps ofBatch) {
         stamps = mark == 0 ? stamps.sharedWith(ofBatch) : ofBatch;
@@ -74,7 +84,10 @@ public final class LineageWriter {
         replicated = at(
                 holdBack.replicatedPosition(), holdBack.replicatedPosition() == latest.position ? latest : replicated);
         List<Checkpoint> checkpoints = new ArrayList<>();
-        if (ownsAll || mark != 0) {
+        // A later checkpoint would prove a deleted topic's remaining offsets for a new topic of the same name.
+        long deletion = context.store.topicDeletedPosition();
+        boolean hasOldRows = deletion > (mark == 0 ? writtenDeletion : scannedDeletion) && latest.position > deletion;
+        if ((ownsAll || mark != 0) && !hasOldRows) {
             checkpoints.add(replicated);
             checkpoints.addAll(older);
             checkpoints.removeIf(prefix ->
@@ -120,6 +133,7 @@ public final class LineageWriter {
             return;
         }
         durableMark = mark;
+        writtenDeletion = scannedDeletion;
         ownsAll = true;
         versions = versionsAt(mark);
         while (older.size() < OLDER_CHECKPOINTS) {

@@ -163,7 +163,7 @@ public final class Publisher {
         this.skipped = new SkippedPositions(context.logger, context.notices);
         this.adminWrites = new AdminWrites(context, copy, stored.claim);
         copy.follow(context.resetsInFlight);
-        copy.onRewind(context.mark::renew);
+        copy.onRewind(context.mark.rewindListener());
         this.seen = stored.revision;
         this.sequence = sequence;
         this.durableSequence = stored.claim.sequence;
@@ -359,6 +359,9 @@ public final class Publisher {
             activeRows.values().removeIf(changedNanos -> now - changedNanos > ACTIVE_NANOS);
             names.addAll(activeRows.keySet());
             names.addAll(held.releasePickedUp());
+        }
+        if (full) {
+            lineage.beforeFullScan();
         }
         Map<String, Row> changes = full ? copy.takeChanges() : copy.takeChanges(names);
         // A stamp that was renewed during the scan may or may not cover what the scan has read.
