@@ -170,6 +170,8 @@ public final class Merge {
             Long own = context.ownOffset(name, queueId);
             boolean wasServed =
                     Objects.equals(origin.table.get(name, queueId), offset) || comparison.hasServedReset(name, queueId);
+            // A reset at this broker is later than one that an earlier master received.
+            wasServed |= context.touched.wasReset(name) && Rows.changes(moved.get(name), queueId);
             if (accepts
                     && (isUnseen || waiting.isPending(name, queueId, offset, own, wasServed, isMoved(name, queueId)))) {
                 long target = waiting.target(name, queueId, offset, isUnseen, own);

@@ -29,6 +29,10 @@ public final class TouchedPositions {
         return queueIds != null && (queueIds.contains(queueId) || queueIds.contains(WHOLE_ROW));
     }
 
+    public boolean wasReset(String row) {
+        return has(row, WHOLE_ROW);
+    }
+
     public boolean hasAnyOf(String row) {
         return rows.containsKey(row);
     }
