@@ -40,7 +40,10 @@ enum Exemption {
     CLAIM_NOT_EXPIRED(2),
     /** The log may lack what Tidemark's offsets depend on, and there is no standby state that is as new. Ends with a commit. */
     LOG_LACKS_CHECKPOINT(2),
-    /** Tidemark's last master may have had no message yet, and an empty log proves nothing. Ends a second after the first message. */
+    /**
+     * Tidemark's last master may have had no message yet, or may have ended between a reset and a topic's deletion. Its checkpoint then
+     * proves nothing. Ends a second after the first message or the deletion.
+     */
     EMPTY_CHECKPOINT(2),
     /** A master has declined Tidemark's offsets since the table was last in step. Ends with a commit or a copy. */
     FORKED_TABLE(2),

@@ -499,6 +499,14 @@ final class Protection {
         }
     }
 
+    /** An admin's change that is written ahead of a topic's deletion can have no checkpoint. */
+    void deletingTopic(SimulatedBroker master) {
+        if (master.duty.unsent.stream().anyMatch(unsent -> unsent.move().rewinds())) {
+            checkpointHasMessage = false;
+            emptyLogMillis = world.millis;
+        }
+    }
+
     void backedUp() {
         clashesInBackup = clashes;
     }
