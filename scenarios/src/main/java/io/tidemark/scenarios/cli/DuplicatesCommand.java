@@ -4,6 +4,7 @@ import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.duplicates.DuplicateCount;
 import io.tidemark.scenarios.duplicates.DuplicatesTable;
 import io.tidemark.scenarios.duplicates.Failure;
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
 import java.io.IOException;
@@ -27,15 +28,18 @@ import picocli.CommandLine.Spec;
         name = "duplicates",
         mixinStandardHelpOptions = true,
         description = "Measures the messages consumed twice after a failure of a stock broker, of one that writes its "
-                + "offsets every 100 ms, and of one with the plug-in. Takes about 45 minutes.")
+                + "offsets every 100 ms, and of one with the plug-in. Each kill takes about a minute on each broker.")
 final class DuplicatesCommand implements Callable<Integer> {
+
+    private static final String FAILURES = "controller, delayed, slave, restart, power-cut, partition, "
+            + "surviving-push, surviving-pop or surviving-delayed";
 
     private final PrintWriter out;
 
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "FAILURE", description = "controller, delayed, slave or restart (default: all).")
+    @Parameters(paramLabel = "FAILURE", description = FAILURES + " (default: all).")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -44,6 +48,9 @@ final class DuplicatesCommand implements Callable<Integer> {
             defaultValue = "5",
             description = "Number of kills per failure (default: ${DEFAULT-VALUE}).")
     private int kills;
+
+    @Option(names = "--no-tuned", description = "Leave out the broker that writes its offsets every 100 ms.")
+    private boolean withoutTuned;
 
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
@@ -60,12 +67,14 @@ final class DuplicatesCommand implements Callable<Integer> {
         List<Failure> failures = names.isEmpty()
                 ? List.of(Failure.values())
                 : names.stream().map(this::failure).toList();
+        List<BrokerKind> kinds =
+                withoutTuned ? List.of(BrokerKind.STOCK, BrokerKind.PLUGIN) : List.of(BrokerKind.values());
         out.printf("commit %s, %s%n", Machine.commit(), Machine.description());
         Runner runner = new Runner(directory.path(), new Options(kills, false), out);
         DuplicatesTable table = new DuplicatesTable();
         boolean passed = true;
         for (Failure failure : failures) {
-            passed &= runner.run(new DuplicateCount(failure, table)).verdict() == Runner.Verdict.PASSED;
+            passed &= runner.run(new DuplicateCount(failure, kinds, table)).verdict() == Runner.Verdict.PASSED;
         }
         if (!table.isEmpty()) {
             out.println();
@@ -78,8 +87,7 @@ final class DuplicatesCommand implements Callable<Integer> {
         return Arrays.stream(Failure.values())
                 .filter(failure -> failure.argument().equals(name))
                 .findAny()
-                .orElseThrow(() ->
-                        usageError("there is no failure " + name + "; expected controller, delayed, slave or restart"));
+                .orElseThrow(() -> usageError("there is no failure " + name + "; expected " + FAILURES));
     }
 
     private ParameterException usageError(String message) {

@@ -11,6 +11,8 @@ interface Deployment {
 
     Traffic traffic();
 
+    Fault fault();
+
     /** Starts the brokers that are down, waits until all are in sync, and returns the master. */
     Broker repair() throws IOException;
 
@@ -20,7 +22,7 @@ interface Deployment {
     /** Waits for the next such save, and returns its time. */
     Instant awaitSave() throws IOException;
 
-    /** Returns the broker that serves the consumer after the master's death, once it does so. */
+    /** Returns the broker that serves the consumer after the master's failure, once it does so. */
     Broker recover() throws IOException;
 
     /** Ends all brokers. */

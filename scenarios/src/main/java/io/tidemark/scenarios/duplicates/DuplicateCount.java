@@ -6,6 +6,7 @@ import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Producer;
+import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
@@ -17,15 +18,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Kills master and consumer on each kind of broker, and counts the duplicates of each kill.
+ * Makes the master fail on each kind of broker, and counts the duplicates of each failure.
  *
  * <p>The kills are spread evenly over the cycle in which the offsets are saved. The kinds run one after the other,
  * because six brokers on two cores fall far below the producer's rate.
  */
-public record DuplicateCount(Failure failure, DuplicatesTable table) implements Scenario {
+public record DuplicateCount(Failure failure, List<BrokerKind> kinds, DuplicatesTable table) implements Scenario {
 
     private static final Duration RATE_PERIOD = Duration.ofSeconds(2);
     private static final Duration WARM_UP_MAX = Duration.ofSeconds(20);
+
+    /** Three times the invisible time, after which POP delivers a message again whose acknowledgement was lost. */
+    private static final Duration POP_REDELIVERY_PERIOD = Duration.ofSeconds(15);
+
+    /** Compares all kinds of broker. */
+    public DuplicateCount(Failure failure, DuplicatesTable table) {
+        this(failure, List.of(BrokerKind.values()), table);
+    }
 
     @Override
     public String name() {
@@ -41,7 +50,7 @@ public record DuplicateCount(Failure failure, DuplicatesTable table) implements 
     public void run(Stage stage) throws Exception {
         Stage.Script<Deployment> deploy = failure.start(stage);
         Map<BrokerKind, List<Integer>> duplicates = new EnumMap<>(BrokerKind.class);
-        for (BrokerKind kind : BrokerKind.values()) {
+        for (BrokerKind kind : kinds) {
             Side side = stage.side(kind);
             Deployment deployment = deploy.run(side);
             duplicates.put(kind, count(side, deployment));
@@ -50,7 +59,7 @@ public record DuplicateCount(Failure failure, DuplicatesTable table) implements 
         table.add(failure, duplicates);
     }
 
-    private static List<Integer> count(Side side, Deployment deployment) throws Exception {
+    private List<Integer> count(Side side, Deployment deployment) throws Exception {
         Traffic traffic = deployment.traffic();
         int kills = side.stage().options().kills();
         List<Integer> duplicates = new ArrayList<>();
@@ -59,15 +68,16 @@ public record DuplicateCount(Failure failure, DuplicatesTable table) implements 
             traffic.start();
             warmUp(traffic);
             Duration phase = deployment.cycle().multipliedBy(2L * kill + 1).dividedBy(2L * kills);
-            Instant due = deployment.awaitSave().plus(phase);
+            Duration lead = leadTime(phase, deployment.fault().delay(), deployment.cycle());
+            Instant due = deployment.awaitSave().plus(lead);
             Thread.sleep(Math.max(0, Duration.between(Instant.now(), due).toMillis()));
-            traffic.killWith(master);
-            traffic.producer().stop();
-            long rate = rate(traffic, due, phase.compareTo(RATE_PERIOD) > 0 ? phase : RATE_PERIOD);
+            deployment.fault().inject(master, traffic);
             Tally before = Tally.of(List.of(), traffic.consumer().journal().consumed());
+            traffic.producer().stop();
+            long rate = rate(traffic, due, lead.compareTo(RATE_PERIOD) > 0 ? lead : RATE_PERIOD);
 
             Broker successor = deployment.recover();
-            traffic.consumer().start();
+            resume(traffic);
             Tally after = traffic.drain(successor);
             traffic.consumer().kill();
             int repeated = after.since(before).duplicates();
@@ -81,6 +91,24 @@ public record DuplicateCount(Failure failure, DuplicatesTable table) implements 
             }
         }
         return duplicates;
+    }
+
+    /** Returns how long after a save a fault with this delay must begin, to take effect at {@code phase} of a cycle. */
+    private static Duration leadTime(Duration phase, Duration delay, Duration cycle) {
+        return Duration.ofMillis(Math.floorMod(phase.minus(delay).toMillis(), cycle.toMillis()));
+    }
+
+    private void resume(Traffic traffic) throws IOException, InterruptedException {
+        if (!failure.consumerSurvives()) {
+            traffic.consumer().start();
+            return;
+        }
+        // Without new messages, the count could end before the consumer has found the new master.
+        traffic.producer().start();
+        traffic.awaitFlow();
+        if (traffic.consumer().protocol() == Protocol.POP) {
+            Thread.sleep(POP_REDELIVERY_PERIOD.toMillis());
+        }
     }
 
     /** Waits until the cold JVMs of broker and consumer keep up with the producer. On a slow machine, they never do. */

@@ -3,7 +3,6 @@ package io.tidemark.scenarios.duplicates;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.testkit.table.Table;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ public final class DuplicatesTable {
 
     private final Map<Failure, Map<BrokerKind, List<Integer>>> rows = new EnumMap<>(Failure.class);
 
+    /** Adds a row. All rows must have the same kinds of broker. */
     void add(Failure failure, Map<BrokerKind, List<Integer>> duplicates) {
         rows.put(failure, new EnumMap<>(duplicates));
     }
@@ -24,7 +24,11 @@ public final class DuplicatesTable {
     /** Returns the table's lines. A cell has the median of the kills and, if there were several, their range. */
     public List<String> lines() {
         Table table = new Table().left("messages consumed twice");
-        Arrays.stream(BrokerKind.values()).map(BrokerKind::title).forEach(table::right);
+        rows.values().stream()
+                .flatMap(kinds -> kinds.keySet().stream())
+                .distinct()
+                .map(BrokerKind::title)
+                .forEach(table::right);
         rows.forEach((failure, kinds) -> {
             List<String> cells = new ArrayList<>(List.of(failure.title()));
             kinds.values().forEach(duplicates -> cells.add(cell(duplicates)));

@@ -1,8 +1,6 @@
 package io.tidemark.scenarios.duplicates;
 
 import io.tidemark.scenarios.rocketmq.Broker;
-import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.traffic.Traffic;
@@ -17,10 +15,12 @@ final class SingleBroker implements Deployment {
     private final Side side;
     private final Broker broker;
     private final Traffic traffic;
+    private final Fault fault;
 
-    SingleBroker(Side side) throws IOException, MQClientException {
+    SingleBroker(Side side, Broker broker, Fault fault) throws IOException, MQClientException {
         this.side = side;
-        broker = side.broker("broker", Distribution.V5_3, JavaRuntime.current());
+        this.broker = broker;
+        this.fault = fault;
         broker.start();
         traffic = side.traffic(broker);
     }
@@ -28,6 +28,11 @@ final class SingleBroker implements Deployment {
     @Override
     public Traffic traffic() {
         return traffic;
+    }
+
+    @Override
+    public Fault fault() {
+        return fault;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Tidemark;
+import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
 import java.time.Duration;
@@ -39,11 +40,19 @@ public final class ReplicaSet {
 
     /** Creates the side's topic and group, and returns their traffic, not yet started. */
     public Traffic traffic(Broker master) throws IOException, MQClientException {
+        return traffic(master, Protocol.PULL);
+    }
+
+    /** As {@link #traffic(Broker)}, with another kind of consumer that needs no proxy. */
+    public Traffic traffic(Broker master, Protocol protocol) throws IOException, MQClientException {
         // A slave would copy them from its master, but only after up to a minute.
         for (Broker slave : others(master)) {
             side.createTopicAndGroup(slave);
+            if (protocol == Protocol.POP) {
+                slave.admin().usePop(side.topic(), side.group());
+            }
         }
-        return side.traffic(master);
+        return side.traffic(master, protocol, side.stage().nameServer().address());
     }
 
     /** Waits until all slaves have copied the side's topic from their master. */

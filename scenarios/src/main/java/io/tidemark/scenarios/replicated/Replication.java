@@ -53,6 +53,9 @@ public sealed interface Replication {
         /** The time between two copies of the master's offsets. A slave checks every 3 s whether 10 s have passed. */
         public static final Duration SYNC_INTERVAL = Duration.ofSeconds(12);
 
+        /** The silence after which the controller deposes a master, with {@link Intervals#SHORT}. */
+        public static final Duration SHORT_HEARTBEAT_TIMEOUT = Duration.ofSeconds(6);
+
         public static Controller onFreePort(boolean electsLaggingSlaves) throws IOException {
             return new Controller(new FreePorts().next(HOST), electsLaggingSlaves, Distribution.V5_3, Intervals.SHORT);
         }
@@ -92,10 +95,20 @@ public sealed interface Replication {
             member.set("brokerId", -1);
             member.set("brokerRole", "SLAVE");
             if (intervals == Intervals.SHORT) {
-                member.set("controllerHeartBeatTimeoutMills", 6_000);
+                member.set("controllerHeartBeatTimeoutMills", SHORT_HEARTBEAT_TIMEOUT.toMillis());
                 member.set("syncBrokerMetadataPeriod", 1_000);
                 member.set("checkSyncStateSetPeriod", 1_000);
             }
+        }
+
+        /** Returns the address of the elected master, or an empty string if there is none. */
+        public String masterAddress(Remoting remoting, String brokerName) throws IOException {
+            return remoting.call(
+                            HOST + ":" + port,
+                            RequestCode.CONTROLLER_GET_REPLICA_INFO,
+                            Map.of("brokerName", brokerName))
+                    .getExtFields()
+                    .getOrDefault("masterAddress", "");
         }
 
         /** Returns the ids of the replicas that the controller may elect. */

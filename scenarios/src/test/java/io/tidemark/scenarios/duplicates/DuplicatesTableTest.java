@@ -24,4 +24,17 @@ class DuplicatesTableTest {
                         List.of("messages consumed twice", "stock", "tuned stock", "Tidemark"),
                         List.of("controller switch-over", "700 (200 to 2,200)", "25 (10 to 40)", "7"));
     }
+
+    @Test
+    void kindThatDidNotRunHasNoColumn() {
+        DuplicatesTable table = new DuplicatesTable();
+        table.add(Failure.CONTROLLER, Map.of(BrokerKind.PLUGIN, List.of(7), BrokerKind.STOCK, List.of(900)));
+        table.add(Failure.POWER_CUT, Map.of(BrokerKind.PLUGIN, List.of(3), BrokerKind.STOCK, List.of(400)));
+
+        assertThat(table.lines().stream().map(line -> List.of(line.split(" {2,}"))))
+                .containsExactly(
+                        List.of("messages consumed twice", "stock", "Tidemark"),
+                        List.of("controller switch-over", "900", "7"),
+                        List.of("power cut of a single broker", "400", "3"));
+    }
 }
