@@ -14,8 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Makes the master fail on each kind of broker, and counts the duplicates of each failure.
@@ -84,13 +86,27 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
             duplicates.add(repeated);
             String result = "%s, kill %d at %d messages/s: %d messages consumed twice, %d skipped"
                     .formatted(side.kind().title(), kill + 1, rate, repeated, after.skipped());
+            int overrun = failure == Failure.SURVIVING_PUSH ? consumedButLost(traffic, successor) : 0;
+            if (overrun > 0) {
+                result += "; the consumer had read %d messages that the new master lacks".formatted(overrun);
+            }
             if (side.hasPlugin()) {
-                side.stage().report().require(result, after.skipped() == 0);
+                side.stage().report().require(result, after.skipped() <= overrun);
             } else {
                 side.stage().report().note(result);
             }
         }
         return duplicates;
+    }
+
+    /**
+     * Counts the consumed messages that were never replicated. The new master gives their offsets to new messages, which a
+     * surviving push consumer skips, because it does not ask any broker where to resume.
+     */
+    private static int consumedButLost(Traffic traffic, Broker master) throws IOException {
+        Set<Long> consumed = new HashSet<>(traffic.consumer().journal().consumed());
+        consumed.removeAll(traffic.stored(master));
+        return consumed.size();
     }
 
     /** Returns how long after a save a fault with this delay must begin, to take effect at {@code phase} of a cycle. */
