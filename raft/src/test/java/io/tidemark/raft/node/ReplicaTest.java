@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,13 +83,14 @@ class ReplicaTest {
         Members members = new Members(settings());
         OffsetTable table = new OffsetTable();
         Leadership leadership = new Leadership();
+        AtomicBoolean initReturned = new AtomicBoolean();
         try (RaftRpc unstarted = new RaftRpc(members.self().getEndpoint());
                 Replica replica = new Replica("tidemark-paused", members, leadership)) {
             NodeOptions options = RaftOptionsFactory.nodeOptions(settings(), unstarted);
             options.setServiceFactory(new DefaultJRaftServiceFactory() {
                 @Override
                 public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions raftOptions) {
-                    pauseFirstElection(replica.node());
+                    pauseFirstElection(replica.node(), initReturned);
                     return super.createRaftMetaStorage(uri, raftOptions);
                 }
             });
@@ -98,8 +100,10 @@ class ReplicaTest {
             options.setFsm(new OffsetStateMachine(
                     table, leadership, new NoSnapshots(), EntryEffects.none(table), fault -> {}));
 
-            assertThat(replica.start(options)).isTrue();
+            boolean started = replica.start(options);
+            initReturned.set(true);
 
+            assertThat(started).isTrue();
             await().atMost(Duration.ofMinutes(1)).until(() -> leadership.view().isLeader());
             assertThat(replica.node().getRaftOptions().isStepDownWhenVoteTimedout())
                     .isTrue();
@@ -107,7 +111,7 @@ class ReplicaTest {
     }
 
     /** Pauses this thread where a candidate has released JRaft's lock, until the vote timer has changed the node's state. */
-    private static void pauseFirstElection(Node node) {
+    private static void pauseFirstElection(Node node, AtomicBoolean initReturned) {
         Thread starter = Thread.currentThread();
         try {
             Field field = node.getClass().getDeclaredField("logManager");
@@ -123,6 +127,10 @@ class ReplicaTest {
                                         && method.getName().equals("getLastLogId")) {
                                     await().atMost(Duration.ofMinutes(1))
                                             .until(() -> node.getNodeState() != State.STATE_CANDIDATE);
+                                } else if (method.getName().equals("getLastLogId")
+                                        && node.getNodeState() == State.STATE_FOLLOWER) {
+                                    // The pre-vote that follows a step down must not finish first.
+                                    await().atMost(Duration.ofMinutes(1)).untilTrue(initReturned);
                                 }
                                 return method.invoke(log, arguments);
                             }));
