@@ -92,10 +92,13 @@ final class Cluster {
 
     /** Like {@link #call}, but gives a silent node up sooner. A response that has begun to arrive gets the whole timeout. */
     <T> T poll(Request request, int waitMillis, Decoder<T> decoder) throws IOException {
+        // At a large site, the slaves that left a slow node would overload the next one, where each must list its rows
+        // again.
+        int silenceMillis = pauseMillis > 0 ? settings.requestTimeoutMillis() : POLL_SILENCE_MILLIS;
         return exchange(
                 request,
                 (long) settings.requestTimeoutMillis() + waitMillis,
-                (long) POLL_SILENCE_MILLIS + waitMillis,
+                (long) silenceMillis + waitMillis,
                 response -> {
                     pauseMillis = response.pauseMillis();
                     return decoder.decode(response);

@@ -55,6 +55,11 @@ final class FakeTidemark {
     private @Nullable Write delayed;
 
     volatile boolean down;
+    volatile long pauseMillis;
+
+    /** If positive, writes that may wait are postponed for this long. */
+    volatile long postponedMillis;
+
     volatile boolean keepsLineages = true;
     volatile boolean hasFeed = true;
     /** The number of writes that still succeed. */
@@ -222,7 +227,15 @@ final class FakeTidemark {
             }
         }
 
+        @Override
+        public long pauseMillis() {
+            return pauseMillis;
+        }
+
         private List<Rejection> receive(Write write) throws IOException {
+            if (write.mayWait && postponedMillis > 0) {
+                throw new RejectedException("BUSY", "overloaded", postponedMillis);
+            }
             Write late = delayed;
             delayed = null;
             if (late != null) {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,24 @@ class TidemarkConnectionTest {
             assertThatExceptionOfType(RejectedException.class)
                     .isThrownBy(() -> tidemark.write(write))
                     .matches(e -> e.postponedMillis() == millis);
+        }
+    }
+
+    @Test
+    void aSlaveWaitsForASlowNodeThatHasAskedForAPause() throws IOException {
+        ExtFields fields = ExtFields.of("token", "0").with("revision", "7").with("pauseMillis", "300");
+        node.script = request -> {
+            if (node.requests.size() > 1) {
+                LockSupport.parkNanos(1_300_000_000);
+            }
+            return RemotingFrameCodec.encode(
+                    RemotingCommand.response(request, 0, null, fields, Bodies.encodeRows(List.of())));
+        };
+        try (Tidemark tidemark = MockNode.connect(node.address())) {
+            tidemark.follow(1, 0);
+
+            assertThat(tidemark.follow(7, 0).revision).isEqualTo(7);
+            assertThat(tidemark.pauseMillis()).isEqualTo(300);
         }
     }
 
