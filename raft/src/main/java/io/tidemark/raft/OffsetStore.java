@@ -48,6 +48,16 @@ public interface OffsetStore {
         return null;
     }
 
+    /** Returns for how long the oldest write in flight has been on this node. Never blocks. */
+    default Duration writeDelay() {
+        return Duration.ZERO;
+    }
+
+    /** Returns how long brokers should pause between writes that may wait. Never blocks. */
+    default Duration brokerPause() {
+        return Duration.ZERO;
+    }
+
     /** Whether this node is the leader, as far as it knows. Never blocks. */
     default boolean isLeader() {
         return status().role() == StoreStatus.Role.LEADER;

@@ -28,6 +28,7 @@ import io.tidemark.raft.snapshot.NodeSnapshots;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.thread.ResourceStack;
+import io.tidemark.raft.write.BrokerPace;
 import io.tidemark.raft.write.FormatGate;
 import io.tidemark.raft.write.OffsetCommitBatcher;
 import io.tidemark.raft.write.PendingChange;
@@ -64,6 +65,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     private final ReadIndexGate reads;
     private final NodeSnapshots snapshots;
     private final FormatGate formatGate;
+    private final BrokerPace pace;
 
     private final TakeOverRead.Store takeOvers = new TakeOverRead.Store() {
         @Override
@@ -84,6 +86,8 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         this.reads = parts.reads;
         this.snapshots = parts.snapshots;
         this.formatGate = new FormatGate(table);
+        this.pace = new BrokerPace(
+                () -> BrokerPace.activeBrokers(table), batcher::waitingNanos, batcher::spaceRounds, System::nanoTime);
     }
 
     /**
@@ -216,6 +220,16 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     @Override
     public @Nullable StoreFailure overload() {
         return batcher.overload();
+    }
+
+    @Override
+    public Duration writeDelay() {
+        return Duration.ofNanos(batcher.waitingNanos());
+    }
+
+    @Override
+    public Duration brokerPause() {
+        return pace.pause();
     }
 
     @Override

@@ -128,6 +128,16 @@ final class StartingStore implements OffsetStore {
     }
 
     @Override
+    public Duration writeDelay() {
+        return current.writeDelay();
+    }
+
+    @Override
+    public Duration brokerPause() {
+        return current.brokerPause();
+    }
+
+    @Override
     public boolean isLeader() {
         return current.isLeader();
     }

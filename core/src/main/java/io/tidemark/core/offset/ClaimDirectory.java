@@ -88,6 +88,14 @@ final class ClaimDirectory implements ClaimView {
                 .toList();
     }
 
+    int activeSince(long timeMillis) {
+        int count = 0;
+        for (var slot : slots.values()) {
+            count += slot.claim.activeMillis() >= timeMillis ? 1 : 0;
+        }
+        return count;
+    }
+
     /** Returns an immutable copy of all claims, in no particular order. The unseen changes are copied on write. */
     List<FrozenClaim> freeze() {
         List<FrozenClaim> frozen = new ArrayList<>(slots.size());

@@ -141,6 +141,11 @@ public final class OffsetTable {
         return content.claims().list();
     }
 
+    /** Counts the claims that were created or written under at this time or later. Never blocks. */
+    public int claimsActiveSince(long timeMillis) {
+        return content.claims().activeSince(timeMillis);
+    }
+
     /** Passes on each broker for which the last entry recorded an unseen change. Only the writer may call this. */
     public void forEachChangedBroker(Consumer<String> broker) {
         content.claims().forEachRecorded(broker);

@@ -48,6 +48,11 @@ public final class BrokerRowsBody {
         return new Builder(8, 32);
     }
 
+    /** Returns a builder with capacity for this many rows and positions. */
+    public static Builder builder(int rows, int positions) {
+        return new Builder(Math.max(1, rows), Math.max(1, positions));
+    }
+
     /**
      * Decodes the body of a request.
      *

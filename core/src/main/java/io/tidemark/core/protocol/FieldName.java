@@ -107,6 +107,9 @@ public final class FieldName {
     /** {@code true} if a broker's write may wait a few milliseconds for those of other brokers. */
     public static final String MAY_WAIT = "mayWait";
 
+    /** How long a broker should pause before its next request of the same kind. */
+    public static final String PAUSE_MILLIS = "pauseMillis";
+
     /** The offsets that a broker had just before an admin tool changed them; see {@link AdminChangeHeader}. */
     public static final String PREVIOUS = "previous";
 

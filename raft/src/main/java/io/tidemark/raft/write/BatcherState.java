@@ -8,6 +8,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The batcher's shared state: the queued writes, the batches in flight, and the current leader. Any thread may add
@@ -23,7 +24,7 @@ final class BatcherState {
      * The time between two rounds of writes that may wait. Each round costs three fsyncs and many thread wake-ups, however
      * many entries share it.
      */
-    private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private volatile long roundNanos = BrokerPace.ROUND_NANOS_MIN;
 
     private final WriteQueue queue;
     private final ProposalWindow window;
@@ -122,6 +123,20 @@ final class BatcherState {
     /** Whether the batcher's thread is asleep, so that a new write needs a wake-up. */
     boolean isIdle() {
         return asleep;
+    }
+
+    void spaceRounds(long nanos) {
+        roundNanos = nanos;
+    }
+
+    @Nullable
+    ProposedBatch oldestInFlight() {
+        lock.lock();
+        try {
+            return window.oldest();
+        } finally {
+            lock.unlock();
+        }
     }
 
     int entriesInFlight() {
@@ -248,7 +263,7 @@ final class BatcherState {
             }
             window.add(batch);
             if (batch.writes().get(0).mayWait() && queue.nothingWaits()) {
-                nextRoundNanos = batch.proposedNanos() + ROUND_NANOS;
+                nextRoundNanos = batch.proposedNanos() + roundNanos;
             }
             if (alone) {
                 window.drain();

@@ -148,6 +148,22 @@ public final class OffsetCommitBatcher implements AutoCloseable {
         return queue.bytes() >= BROKER_BYTES_MAX ? BROKERS_WAIT : null;
     }
 
+    /** Returns for how long the oldest write in flight has been on this node, in nanoseconds; 0 if there is none. Thread-safe. */
+    public long waitingNanos() {
+        ProposedBatch oldest = state.oldestInFlight();
+        return oldest == null ? 0 : nanoTime.getAsLong() - arrivedNanos(oldest);
+    }
+
+    /** Returns the arrival time of a batch's first write, which follows from its deadline. */
+    private long arrivedNanos(ProposedBatch batch) {
+        return batch.writes().get(0).deadlineNanos() - limits.park().toNanos();
+    }
+
+    /** Sets the time between two rounds of writes that may wait. Thread-safe. */
+    public void spaceRounds(long nanos) {
+        state.spaceRounds(nanos);
+    }
+
     /** Queues a write and returns true, or rejects it immediately and returns false. Thread-safe. */
     public boolean submit(PendingWrite commit) {
         if (!queue.reserve(commit)) {
@@ -219,7 +235,12 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     }
 
     private void settleAndPropose(BatcherState.Turn turn) {
-        turn.overdue().forEach(ProposedBatch::overdue);
+        for (ProposedBatch batch : turn.overdue()) {
+            if (!batch.isSettled()) {
+                observe(batch, false);
+            }
+            batch.overdue();
+        }
         if (turn.leadershipMoved()) {
             // Return forwarded writes immediately, even while paused or without a leader: their followers are waiting.
             queue.takeOut(commit -> !commit.origin().mayBeProposedIn(turn.view()))
@@ -275,7 +296,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
                 made.writes(),
                 now,
                 Math.max(made.deadlineNanos(), now + IN_FLIGHT_NANOS_MIN),
-                alone && view.isLeader(),
+                view.isLeader(),
                 this::settled);
         if (state.begin(batch, view, alone)) {
             (view.isLeader() ? intoOwnLog : toLeader).propose(batch);
@@ -295,15 +316,15 @@ public final class OffsetCommitBatcher implements AutoCloseable {
 
     /** Reports a whole batch to the observer, so that the clock is not read for each commit. */
     private void observe(ProposedBatch batch, boolean applied) {
+        if (!batch.markObserved()) {
+            return;
+        }
         long proposedNanos = batch.proposedNanos();
-        // The first write's arrival time follows from its deadline.
-        long arrivedNanos =
-                batch.writes().get(0).deadlineNanos() - limits.park().toNanos();
         observer.completed(
                 applied,
                 batch.clientRequests(),
                 batch.positions(),
-                proposedNanos - arrivedNanos,
+                proposedNanos - arrivedNanos(batch),
                 nanoTime.getAsLong() - proposedNanos);
     }
 

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The batches in flight, oldest first. The window has {@code entriesMax} slots. While the window is full,
@@ -156,11 +157,19 @@ final class ProposalWindow {
         return batch.sequence() < possiblyAppendedSequence;
     }
 
-    /** The oldest batch's deadline, or {@link Long#MAX_VALUE} when nothing is in flight. */
+    @Nullable
+    ProposedBatch oldest() {
+        return inFlight.isEmpty() ? null : inFlight.firstEntry().getValue();
+    }
+
+    /** Returns the deadline of the oldest batch that has not timed out, or {@link Long#MAX_VALUE} if there is none. */
     long deadlineNanos() {
-        return inFlight.isEmpty()
-                ? Long.MAX_VALUE
-                : inFlight.firstEntry().getValue().deadlineNanos();
+        for (ProposedBatch batch : inFlight.values()) {
+            if (batch.deadlineNanos() != Long.MAX_VALUE) {
+                return batch.deadlineNanos();
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /** Returns the batches whose deadline is at or before a time, once that is true of the oldest. */

@@ -21,6 +21,7 @@ public final class ProposedBatch {
     private final long proposedNanos;
     private final BiConsumer<ProposedBatch, Outcome> settledTo;
     private final AtomicBoolean settled = new AtomicBoolean();
+    private final AtomicBoolean observed = new AtomicBoolean();
 
     /** Whether the clients have received a result. This can happen before the batch is settled, on a timeout. */
     private final AtomicBoolean notified = new AtomicBoolean();
@@ -140,7 +141,8 @@ public final class ProposedBatch {
 
     /**
      * Handles a timeout: the clients get "outcome unknown". A batch with {@code awaitsLog} stays in flight, because
-     * later writes must be validated against its effect.
+     * its entry still has to be replicated and applied. If it freed its slot, retries would pile up behind it without
+     * a bound. Later writes must also be validated against its effect.
      */
     void overdue() {
         if (awaitsLog) {
@@ -198,6 +200,15 @@ public final class ProposedBatch {
                         default -> Outcome.FAILED;
                     });
         }
+    }
+
+    /** Returns true only once, so that a batch that is applied after its timeout is not counted twice. */
+    boolean markObserved() {
+        return observed.compareAndSet(false, true);
+    }
+
+    boolean isSettled() {
+        return settled.get();
     }
 
     /** Whether the clients are still waiting for a result. */

@@ -1,6 +1,7 @@
 package io.tidemark.raft.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.offset.BrokerRows;
@@ -161,5 +162,40 @@ class BrokerWriteBatchingTest extends BatcherFixture {
                         FailureKind.REFUSED,
                         "the broker plug-in needs format level 3, but the cluster is at level 2; upgrade every node,"
                                 + " then run: tidemark cluster upgrade --execute"));
+    }
+
+    @Test
+    void entriesThatTimeOutKeepTheirSlotsUntilTheyAreApplied() throws InterruptedException {
+        restart(2, 10_000, 1_000);
+        RecordingCommit first = commit("first", "a", 1);
+        ProposedBatch oldest = next(ownLog);
+        passTime(100);
+        RecordingCommit second = commit("second", "b", 1);
+        next(ownLog);
+
+        passTime(2_400);
+        await().untilAsserted(() -> assertThat(first.result()).contains("OUTCOME_UNKNOWN"));
+        passTime(100);
+        await().untilAsserted(() -> assertThat(second.result()).contains("OUTCOME_UNKNOWN"));
+        write(1, "t@g", 1);
+
+        assertThat(ownLog.poll(200, TimeUnit.MILLISECONDS))
+                .as("a retry behind a full log")
+                .isNull();
+        apply(oldest);
+        next(ownLog);
+    }
+
+    @Test
+    void theWaitingTimeIsTheAgeOfTheOldestWriteInFlight() throws InterruptedException {
+        batcher.pause(Duration.ZERO);
+        write(1, "t@g", 1);
+        passTime(30);
+        ProposedBatch batch = next(ownLog);
+        passTime(40);
+        assertThat(batcher.waitingNanos()).isEqualTo(70_000_000);
+
+        apply(batch);
+        assertThat(batcher.waitingNanos()).isZero();
     }
 }

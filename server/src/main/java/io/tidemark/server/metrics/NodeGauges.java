@@ -122,6 +122,16 @@ final class NodeGauges {
 
     private void queues() {
         gauge(
+                "write.delay",
+                SECONDS,
+                "Time since the oldest write in flight reached this node",
+                moment -> store.writeDelay().toNanos() / 1e9);
+        gauge(
+                "write.pause",
+                SECONDS,
+                "Pause that this node asks brokers to make between their writes",
+                moment -> store.brokerPause().toNanos() / 1e9);
+        gauge(
                 "queued.positions",
                 "Positions in commits waiting to be proposed",
                 moment -> moment.figures().queuedPositions());

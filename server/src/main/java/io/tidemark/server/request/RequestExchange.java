@@ -181,7 +181,12 @@ public final class RequestExchange {
 
     /** Responds with an error and the given header. */
     public boolean fail(ErrorKind kind, String remark, AnswerHeader header) {
-        return respond(RemotingCommand.response(request, kind.code(), remark, header.toFields()), kind);
+        return fail(kind, remark, header.toFields());
+    }
+
+    /** Responds with an error whose fields include those of an {@link AnswerHeader}. */
+    public boolean fail(ErrorKind kind, String remark, ExtFields fields) {
+        return respond(RemotingCommand.response(request, kind.code(), remark, fields), kind);
     }
 
     /**

@@ -70,6 +70,8 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     private final List<AdminRequest> adminRequests = new CopyOnWriteArrayList<>();
     private final List<ReadConsistency> reads = new CopyOnWriteArrayList<>();
     private volatile @Nullable StoreFailure failure;
+    private volatile Duration writeDelay = Duration.ZERO;
+    private volatile Duration brokerPause = Duration.ZERO;
     private volatile @Nullable RuntimeException exception;
     private volatile @Nullable StoreStatus status;
     private volatile StoreFigures figures = StoreFigures.NONE;
@@ -87,6 +89,22 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     /** Fails everything from now on, or nothing. */
     public void failWith(@Nullable StoreFailure everything) {
         failure = everything;
+    }
+
+    /** Reports this delay of writes and this pause for brokers from now on. */
+    public void slowDown(Duration delay, Duration pause) {
+        writeDelay = delay;
+        brokerPause = pause;
+    }
+
+    @Override
+    public Duration writeDelay() {
+        return writeDelay;
+    }
+
+    @Override
+    public Duration brokerPause() {
+        return brokerPause;
     }
 
     /** Reports its queue as full while it fails everything as busy. */

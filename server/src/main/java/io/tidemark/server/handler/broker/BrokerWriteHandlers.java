@@ -6,7 +6,9 @@ import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.protocol.AdminChangeHeader;
 import io.tidemark.core.protocol.AdvanceBrokerRequestHeader;
+import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BrokerRowsBody;
+import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.WriteBrokerRequestHeader;
@@ -29,6 +31,7 @@ public final class BrokerWriteHandlers {
 
     private final OffsetStore store;
     private final BrokerNames brokers;
+    private final WriteAdmission admission = new WriteAdmission(System::nanoTime);
 
     public BrokerWriteHandlers(OffsetStore store, BrokerNames brokers) {
         this.store = store;
@@ -81,6 +84,10 @@ public final class BrokerWriteHandlers {
             return;
         }
         boolean mayWait = request.extFields().flag(FieldName.MAY_WAIT);
+        long pauseMillis = Pauses.ofMaster(store);
+        if (mayWait && pauseMillis > 0 && postpone(broker, pauseMillis, exchange)) {
+            return;
+        }
         StoreFailure overload = store.overload();
         if (overload != null) {
             StoreFailures.respond(exchange, overload);
@@ -92,7 +99,19 @@ public final class BrokerWriteHandlers {
             TableChange write = change.apply(admitted.rows());
             store.change(
                     mayWait ? write.waitingForOthers() : write,
-                    new WriteResponder(exchange, admitted.rejections().encode(), !store.isLeader()));
+                    new WriteResponder(exchange, admitted.rejections().encode(), !store.isLeader(), pauseMillis));
         }
+    }
+
+    private boolean postpone(String broker, long pauseMillis, RequestExchange exchange) {
+        long millis = admission.postponeMillis(broker, store.writeDelay(), pauseMillis);
+        if (millis > 0) {
+            exchange.fail(
+                    ErrorKind.BUSY,
+                    "this node is overloaded and takes one write per broker every " + pauseMillis
+                            + " ms, nothing was proposed; try again",
+                    AnswerHeader.error(ErrorKind.BUSY).toFields().with(FieldName.PAUSE_MILLIS, Long.toString(millis)));
+        }
+        return millis > 0;
     }
 }

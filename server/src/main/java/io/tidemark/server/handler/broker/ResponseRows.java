@@ -37,7 +37,7 @@ final class ResponseRows {
 
     private static byte[] encode(BrokerRows rows, boolean withReplace, long bodyBytesMax) {
         long bytesLeft = bodyBytesMax - BODY_BYTES;
-        BrokerRowsBody.Builder body = BrokerRowsBody.builder();
+        BrokerRowsBody.Builder body = BrokerRowsBody.builder(rows.rows(), rows.positions());
         for (int row = 0; row < rows.rows(); row++) {
             String key = RowKey.topicAtGroup(rows.key(row));
             long bytes = bytesMax(key, rows.end(row) - rows.start(row));

@@ -95,6 +95,25 @@ class BrokerRequestsTest {
     }
 
     @Test
+    void aSlowNodePostponesOnlyTheRoutineWritesOfALargeSite() throws Exception {
+        served.store.slowDown(Duration.ofSeconds(1), Duration.ofMinutes(1));
+        assertThat(write(1, true)).hasToString("{revision=3, pauseMillis=60000}");
+        assertThat(write(2, true)).asString().startsWith("{errorKind=BUSY, pauseMillis=");
+        assertThat(write(3, false)).hasToString("{revision=4, pauseMillis=60000}");
+        assertThat(master.follow(0).extFields().get("pauseMillis")).asInt().isBetween(1, 1_000);
+
+        served.store.slowDown(Duration.ofSeconds(1), Duration.ofMillis(25));
+        assertThat(write(4, true)).hasToString("{revision=5}");
+        assertThat(master.follow(0).extFields().get("pauseMillis")).isNull();
+    }
+
+    private ExtFields write(long sequence, boolean mayWait) throws Exception {
+        ExtFields fields = new WriteBrokerRequestHeader("broker-b", 2, sequence, 0, 0, 1, 0).toFields();
+        return master.call(RequestCode.WRITE_BROKER_OFFSETS, fields.with("mayWait", Boolean.toString(mayWait)), rows())
+                .extFields();
+    }
+
+    @Test
     void aDeposedMasterIsFenced() throws Exception {
         succeeded(master.write("t@g 0=5"));
         BrokerSession successor = new BrokerSession(served, "broker-b").claimed();
