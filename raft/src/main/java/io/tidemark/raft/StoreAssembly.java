@@ -8,6 +8,7 @@ import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.OffsetView;
+import io.tidemark.core.offset.TableSummary;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.admin.ElectionTimerWatch;
 import io.tidemark.raft.admin.FormatCompatibility;
@@ -193,6 +194,7 @@ final class StoreAssembly {
                 host.troubles(),
                 host.observer(),
                 startFault,
+                this::saveHistory,
                 corruption -> faults.accept(new StoreFault(
                         corruption.getMessage() + "; the next start checks the log and reports what to do",
                         true,
@@ -208,6 +210,10 @@ final class StoreAssembly {
         EntryEffects effects =
                 new EntryEffects(table, watches, groupWatches, feeds, feedWatches, brokerFeeds, history.recorder());
         stateMachine = new OffsetStateMachine(table, leadership, snapshots, effects, faults);
+    }
+
+    private void saveHistory(TableSummary saved) {
+        history.recorder().fileSaved(saved);
     }
 
     private OffsetCommitBatcher createBatcher() {

@@ -1,6 +1,7 @@
 package io.tidemark.raft.apply;
 
 import io.tidemark.core.command.Command;
+import io.tidemark.core.offset.TableSummary;
 
 /** Follows the state machine, to build the history. Called on the state machine thread; must neither block nor throw. */
 public interface AppliedEntries {
@@ -23,6 +24,9 @@ public interface AppliedEntries {
 
     /** Reports that a snapshot up to this index is about to be saved. A restart will not replay those entries. */
     default void snapshotSaving(long index) {}
+
+    /** Like {@link #snapshotSaving}, for an earlier state whose entries have all been reported. Any thread may call this. */
+    default void fileSaved(TableSummary state) {}
 
     /** Reports that a snapshot has replaced the table. */
     default void snapshotLoaded() {}

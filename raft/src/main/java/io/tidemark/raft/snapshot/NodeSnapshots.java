@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.util.Utils;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.snapshot.SnapshotOrigin;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.SnapshotListener;
@@ -85,6 +86,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
             Troubles troubles,
             StoreObserver observer,
             StartFault startFault,
+            Consumer<TableSummary> saveHistory,
             Consumer<RuntimeException> onCorruptLog) {
         this.table = table;
         this.startFault = startFault;
@@ -93,7 +95,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
                 new TidemarkServiceFactory(directory, ballast, startFault, observer::logged, onCorruptLog);
         SnapshotOrigin origin = new SnapshotOrigin(identity.clusterId(), identity.nodeId());
         this.store = new OffsetSnapshotStore(origin, loader, ballast, serviceFactory::recordLogEnd);
-        this.current = new NodeTable(table, node, origin);
+        this.current = new NodeTable(table, node, origin, serviceFactory, saveHistory);
         this.lateFile = new LateFileWatch(settings.snapshotInterval(), directory.publishedFile(), troubles);
         this.publisher = new SnapshotPublisher(directory, current, this::fileIsCurrent, troubles);
         this.copies = new SnapshotCopies(new OpenSnapshots(directory), table, origin);

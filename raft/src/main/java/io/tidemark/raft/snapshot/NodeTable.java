@@ -1,12 +1,17 @@
 package io.tidemark.raft.snapshot;
 
 import com.alipay.sofa.jraft.Node;
+import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.snapshot.OffsetSnapshotWriter;
 import io.tidemark.core.snapshot.SnapshotOrigin;
+import io.tidemark.raft.storage.ConfigurationHistory;
 import io.tidemark.raft.storage.CurrentTable;
+import io.tidemark.raft.storage.TidemarkServiceFactory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +29,8 @@ final class NodeTable implements CurrentTable {
     private final OffsetTable table;
     private final Node node;
     private final SnapshotOrigin origin;
+    private final TidemarkServiceFactory storage;
+    private final Consumer<TableSummary> saveHistory;
 
     /** The end of the log when the node started, or the highest value until then. */
     private volatile long logEndAtStart = Long.MAX_VALUE;
@@ -33,7 +40,14 @@ final class NodeTable implements CurrentTable {
     /** The value of {@link #work} at the newest snapshot. */
     private volatile long savedWork;
 
-    NodeTable(OffsetTable table, Node node, SnapshotOrigin origin) {
+    NodeTable(
+            OffsetTable table,
+            Node node,
+            SnapshotOrigin origin,
+            TidemarkServiceFactory storage,
+            Consumer<TableSummary> saveHistory) {
+        this.storage = storage;
+        this.saveHistory = saveHistory;
         this.table = table;
         this.node = node;
         this.origin = origin;
@@ -87,7 +101,27 @@ final class NodeTable implements CurrentTable {
     }
 
     @Override
-    public void writeTo(Path file) throws IOException {
-        new OffsetSnapshotWriter().writeAndRelease(table.freeze(), origin, file);
+    public long membersIndex() {
+        return storage.configurations()
+                .latest()
+                .map(ConfigurationHistory.Entry::index)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    @Override
+    public Written writeTo(Path file) throws IOException {
+        FrozenOffsets frozen = table.freeze();
+        return new Written(new OffsetSnapshotWriter().writeAndRelease(frozen, origin, file), frozen.summary());
+    }
+
+    @Override
+    public boolean prepareStartFrom(TableSummary state) {
+        // Until JRaft counts an entry as applied, its event may not have reached the history.
+        if (index() < state.index()) {
+            return false;
+        }
+        saveHistory.accept(state);
+        storage.recordLogEnd();
+        return true;
     }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.raft.storage;
 
+import io.tidemark.core.offset.TableSummary;
+import io.tidemark.core.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -15,6 +17,15 @@ public interface CurrentTable {
     /** Whether a restart would replay the entries since the newest snapshot about as fast as it loads that snapshot. */
     boolean isQuickToReplay();
 
+    /** Returns the index of the log's latest configuration. */
+    long membersIndex();
+
     /** Writes the table in the snapshot format, and fsyncs the file. */
-    void writeTo(Path file) throws IOException;
+    Written writeTo(Path file) throws IOException;
+
+    /** Does what accompanies a snapshot, so that the node can start from this state. Returns false if it is too early for that. */
+    boolean prepareStartFrom(TableSummary state);
+
+    /** A file, and the state that it holds. */
+    record Written(SnapshotFile file, TableSummary state) {}
 }

@@ -71,6 +71,29 @@ final class SnapshotMetaFile {
         return new Content(content.getMeta(), table);
     }
 
+    /** Writes and fsyncs a meta file for a table with this {@link TableMark}. */
+    static void write(Path path, SnapshotMeta meta, String mark) throws IOException {
+        LocalFileMeta table = LocalFileMeta.newBuilder()
+                .setUserMeta(ByteString.copyFromUtf8(mark))
+                .build();
+        byte[] name = NAME.getBytes(US_ASCII);
+        byte[] message = LocalSnapshotPbMeta.newBuilder()
+                .setMeta(meta)
+                .addFiles(LocalSnapshotPbMeta.File.newBuilder()
+                        .setName(DataDirectory.OFFSETS_FILE)
+                        .setMeta(sealed(meta, table)))
+                .build()
+                .toByteArray();
+        DurableFiles.replace(
+                path,
+                ByteBuffer.allocate(2 * Integer.BYTES + name.length + message.length)
+                        .putInt(name.length)
+                        .put(name)
+                        .putInt(message.length)
+                        .put(message)
+                        .array());
+    }
+
     private static String checksum(SnapshotMeta meta, String mark) {
         CRC32C checksum = new CRC32C();
         checksum.update(meta.toByteArray());

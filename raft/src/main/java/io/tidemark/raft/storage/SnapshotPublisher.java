@@ -4,6 +4,7 @@ import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -149,11 +150,25 @@ public final class SnapshotPublisher implements AutoCloseable {
             if (!trusted || !hasReached(index)) {
                 prepare();
                 beforeStep.before("write");
-                table.writeTo(temporary);
+                CurrentTable.Written written = table.writeTo(temporary);
+                boolean startable = written.file().bytes() >= SnapshotScheduler.LARGE_BYTES
+                        && !table.isQuickToReplay()
+                        && table.prepareStartFrom(written.state());
                 replacePublished(trusted);
+                if (startable) {
+                    recordForStart(written);
+                }
                 finish(index, published);
             }
         });
+    }
+
+    private void recordForStart(CurrentTable.Written written) throws IOException {
+        try {
+            PublishedSnapshot.record(directory, written.file(), written.state(), table.membersIndex());
+        } catch (NoSuchFileException e) {
+            LOG.debug("a new snapshot has replaced the one that was to get the record", e);
+        }
     }
 
     private boolean reported(Publication publication) {

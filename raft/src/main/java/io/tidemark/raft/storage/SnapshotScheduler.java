@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
  * thread; any thread may call {@link #saveNow}.
  *
  * <p>The file is normally a copy of a new Raft snapshot. It is written directly, without a snapshot, while a follower
- * copies the previous snapshot, and while a large table has changed so little that a restart would gain nothing.
+ * copies the previous snapshot, and for a large table if a restart would gain nothing: little has changed, or the
+ * node can {@linkplain PublishedSnapshot start from the file}.
  *
  * <p>JRaft's snapshot timer is not used, for three reasons. With nothing new to save it drops the whole log, so a
  * follower that misses one entry needs a full snapshot. It does not wait for a follower that is copying a snapshot. It
@@ -306,10 +307,16 @@ public final class SnapshotScheduler implements AutoCloseable {
         return Outcome.BEGUN;
     }
 
-    private boolean mayLeaveOut() {
+    private boolean canStartFromFile() throws IOException {
+        return table.membersIndex() <= newestIndex
+                && !troubles.isReported(SnapshotPublisher.TROUBLE)
+                && directory.logBytes() <= schedule.logBytesMax() / 4;
+    }
+
+    private boolean mayLeaveOut() throws IOException {
         return newestBytes >= LARGE_BYTES
                 && nanoTime.getAsLong() - savedNanos < LEFT_OUT_MAX.toNanos()
-                && table.isQuickToReplay()
+                && (table.isQuickToReplay() || canStartFromFile())
                 && !troubles.isReported(TROUBLE);
     }
 

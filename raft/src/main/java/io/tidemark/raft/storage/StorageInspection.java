@@ -20,7 +20,7 @@ import org.rocksdb.RocksDBException;
 
 /**
  * Checks that a node's Raft storage is complete, intact and consistent before JRaft opens it. Changes nothing, except
- * what RocksDB changes whenever it opens a database.
+ * what RocksDB changes whenever it opens a database, and that it adopts a {@link PublishedSnapshot}.
  */
 public final class StorageInspection {
 
@@ -64,6 +64,7 @@ public final class StorageInspection {
      */
     public static Finding inspect(DataDirectory directory, SnapshotTables tables, InspectedLog inspected)
             throws DamagedStorageException, DirectoryFailedException {
+        PublishedSnapshot.adopt(directory);
         List<Path> missing = new ArrayList<>();
         // Load the snapshot to verify it. JRaft would report only that it could not start.
         long snapshotIndex =
@@ -103,6 +104,7 @@ public final class StorageInspection {
         try {
             // An unfinished log means an interrupted first start, which creates the log again.
             if (recorded.index() != 0 || !log.isUnfinished()) {
+                PublishedSnapshot.compact(directory, log);
                 List<ConfigurationEntry> configurations = new ArrayList<>();
                 LogTail tail = LogTail.after(snapshotIndex);
                 VerifiedLog.Extent extent = VerifiedLog.verify(log, recorded, configurations::add, tail);

@@ -1,5 +1,7 @@
 package io.tidemark.raft.storage;
 
+import io.tidemark.core.offset.TableSummary;
+import io.tidemark.core.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ final class FakeTable implements CurrentTable {
     volatile long index;
     volatile boolean replayed = true;
     volatile boolean quickToReplay;
+    volatile long membersIndex;
 
     @Override
     public long index() {
@@ -27,7 +30,18 @@ final class FakeTable implements CurrentTable {
     }
 
     @Override
-    public void writeTo(Path file) throws IOException {
+    public long membersIndex() {
+        return membersIndex;
+    }
+
+    @Override
+    public Written writeTo(Path file) throws IOException {
         Files.writeString(file, "table at " + index);
+        return new Written(new SnapshotFile(file, Files.size(file), 0), TableSummary.EMPTY);
+    }
+
+    @Override
+    public boolean prepareStartFrom(TableSummary state) {
+        return true;
     }
 }

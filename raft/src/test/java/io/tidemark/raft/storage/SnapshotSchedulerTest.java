@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SnapshotSchedulerTest {
 
@@ -169,11 +171,14 @@ class SnapshotSchedulerTest {
         assertThat(nextInterval(scheduler)).isEqualTo(Outcome.BEGUN);
     }
 
-    @Test
-    void skipsLargeSnapshotsForUpTo30SecondsWhileReplayIsQuick() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 1"})
+    void skipsLargeSnapshotsForUpTo30SecondsWhileARestartStaysQuick(boolean quickToReplay, long membersIndex)
+            throws Exception {
         SnapshotScheduler scheduler = scheduler();
         writeSnapshot(1, "x".repeat((int) SnapshotScheduler.LARGE_BYTES));
-        table.quickToReplay = true;
+        table.quickToReplay = quickToReplay;
+        table.membersIndex = membersIndex;
         for (long index = 2; index <= 6; index++) {
             table.index = index;
             assertThat(nextInterval(scheduler)).isEqualTo(Outcome.FILE_ONLY);
@@ -184,7 +189,18 @@ class SnapshotSchedulerTest {
     }
 
     @Test
-    void snapshotsSmallTablesAndHeavilyChangedLargeTables() throws Exception {
+    void snapshotsALargeTableWhoseLogHasGrownLong() throws Exception {
+        SnapshotScheduler scheduler = scheduler();
+        writeSnapshot(1, "x".repeat((int) SnapshotScheduler.LARGE_BYTES));
+        table.index = 2;
+        Files.write(Files.createDirectories(directory.log()).resolve("1.sst"), new byte[(int) LOG_MAX / 4 + 1]);
+
+        assertThat(nextInterval(scheduler)).isEqualTo(Outcome.BEGUN);
+    }
+
+    @Test
+    void snapshotsSmallTablesAndHeavilyChangedLargeTablesWithNewMembers() throws Exception {
+        table.membersIndex = 2;
         SnapshotScheduler scheduler = scheduler();
         writeSnapshot(1, "x".repeat((int) SnapshotScheduler.LARGE_BYTES));
         table.index = 2;

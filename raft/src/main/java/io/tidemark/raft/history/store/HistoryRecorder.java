@@ -131,7 +131,12 @@ final class HistoryRecorder implements AppliedEntries {
 
     @Override
     public synchronized void snapshotSaving(long index) {
-        Mark saved = Mark.of(table.summary());
+        fileSaved(table.summary());
+    }
+
+    @Override
+    public synchronized void fileSaved(TableSummary state) {
+        Mark saved = Mark.of(state);
         if (recording) {
             // If the queue is full, the next event stops the recording and notes its end.
             boolean unused = queueEvent(EVENT_BYTES, store -> store.recorded(saved));
