@@ -56,6 +56,7 @@ import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.DiskSpace;
 import io.tidemark.raft.thread.ResourceStack;
 import io.tidemark.raft.thread.Threads;
+import io.tidemark.raft.write.BrokerPace;
 import io.tidemark.raft.write.CommitBatchBuilder;
 import io.tidemark.raft.write.OffsetCommitBatcher;
 import io.tidemark.raft.write.OffsetCommitBatcher.BatchLimits;
@@ -249,6 +250,7 @@ final class StoreAssembly {
     /** Loads the stored state, joins the Raft group and starts the background work. */
     void start() throws StoreStartException {
         diskSpace.start();
+        rpc.watchSite(() -> BrokerPace.isLargeSite(table));
         ElectionTimerWatch electionTimer = new ElectionTimerWatch(members, leadership);
         leadership.watch(this::leadershipChanged);
         servePeers(electionTimer);

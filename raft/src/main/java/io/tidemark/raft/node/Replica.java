@@ -13,6 +13,7 @@ import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.cluster.Members;
 import io.tidemark.raft.identity.Membership;
 import io.tidemark.raft.read.ReadIndexListener;
+import io.tidemark.raft.rpc.PeerNodeOptions;
 import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
 import java.util.Collection;
@@ -63,6 +64,9 @@ public final class Replica implements AutoCloseable {
         options.getRaftOptions().setStepDownWhenVoteTimedout(false);
         try {
             started = node.init(options);
+            if (options instanceof PeerNodeOptions peer) {
+                peer.adaptTimeouts();
+            }
         } catch (RuntimeException e) {
             // JRaft 1.4.1 formats the message for a gap in the log incorrectly, and throws instead of returning false.
             LOG.error("JRaft failed to start", e);

@@ -73,7 +73,7 @@ final class OneProbeRpcClient implements RpcClient {
     }
 
     /** Distinguishes heartbeats from probes as JRaft does: a probe has a data field of zero bytes. */
-    private static boolean isHeartbeat(AppendEntriesRequest request) {
+    static boolean isHeartbeat(AppendEntriesRequest request) {
         return request.getEntriesCount() == 0 && !request.hasData();
     }
 

@@ -6,8 +6,14 @@ import com.alipay.remoting.Url;
 import com.alipay.remoting.rpc.RpcClient;
 import com.alipay.remoting.rpc.RpcConnectionFactory;
 import com.alipay.remoting.rpc.protocol.RpcProtocolV2;
+import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.RpcOptions;
+import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import com.alipay.sofa.jraft.rpc.InvokeContext;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
+import com.alipay.sofa.jraft.util.Endpoint;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
@@ -20,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +40,7 @@ final class PeerClient extends BoltRpcClient {
     private final Map<Channel, Target> channels = new ConcurrentHashMap<>();
 
     private PeerNames names = new PeerNames(InetAddress::getAllByName);
+    private ElectionTimeout electionTimeout = new ElectionTimeout(System::nanoTime);
 
     private record Target(String host, InetAddress address) {}
 
@@ -45,7 +53,8 @@ final class PeerClient extends BoltRpcClient {
      *
      * @param tls null for plain connections
      */
-    void configure(PeerNames shared, @Nullable PeerTls tls) {
+    void configure(PeerNames shared, @Nullable PeerTls tls, ElectionTimeout timeout) {
+        electionTimeout = timeout;
         names = shared;
         if (tls != null) {
             tls.secure(this);
@@ -64,6 +73,49 @@ final class PeerClient extends BoltRpcClient {
         manager.setConnectionFactory(connector);
         names.addListener(this::closeOutdated);
         return started;
+    }
+
+    /** Reports followers' responses to the {@link ElectionTimeout}, and gives a heartbeat half of it, as JRaft intends. */
+    @Override
+    public void invokeAsync(
+            Endpoint endpoint,
+            Object request,
+            @Nullable InvokeContext context,
+            InvokeCallback callback,
+            long timeoutMillis)
+            throws InterruptedException, RemotingException {
+        if (request instanceof AppendEntriesRequest append) {
+            long millis = OneProbeRpcClient.isHeartbeat(append)
+                    ? electionTimeout.millis(Math.toIntExact(2 * timeoutMillis)) / 2
+                    : timeoutMillis;
+            super.invokeAsync(endpoint, request, context, new TimedAppend(append.getTerm(), callback), millis);
+        } else {
+            super.invokeAsync(endpoint, request, context, callback, timeoutMillis);
+        }
+    }
+
+    private final class TimedAppend implements InvokeCallback {
+        private final long sentNanos = System.nanoTime();
+        private final long term;
+        private final InvokeCallback callback;
+
+        TimedAppend(long term, InvokeCallback callback) {
+            this.term = term;
+            this.callback = callback;
+        }
+
+        @Override
+        public void complete(@Nullable Object result, @Nullable Throwable failure) {
+            if (result instanceof AppendEntriesResponse) {
+                electionTimeout.followerResponded(term, sentNanos);
+            }
+            callback.complete(result, failure);
+        }
+
+        @Override
+        public Executor executor() {
+            return callback.executor();
+        }
     }
 
     private void closeOutdated(String host, List<InetAddress> addresses) {

@@ -7,6 +7,7 @@ import com.alipay.remoting.config.BoltServerOption;
 import com.alipay.remoting.rpc.RpcServer;
 import com.alipay.remoting.rpc.protocol.AsyncUserProcessor;
 import com.alipay.remoting.rpc.protocol.UserProcessor;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerServer extends RpcServer {
 
     private final Admission admission;
+    private final ElectionTimeout electionTimeout;
     private final PeerConnectionLimit connections = new PeerConnectionLimit();
 
     /** Authorizes requests. Thread-safe. */
@@ -40,9 +42,10 @@ final class PeerServer extends RpcServer {
     }
 
     /** @param tls null for none */
-    PeerServer(String host, int port, @Nullable PeerTls tls, Admission admission) {
+    PeerServer(String host, int port, @Nullable PeerTls tls, Admission admission, ElectionTimeout electionTimeout) {
         super(host, port, true);
         this.admission = admission;
+        this.electionTimeout = electionTimeout;
         option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, new ExtendedNettyChannelHandler() {
             @Override
             public List<ChannelHandler> frontChannelHandlers() {
@@ -100,6 +103,9 @@ final class PeerServer extends RpcServer {
             if (admission.admits(channel, interest())) {
                 if (!(request instanceof HelloRequest)) { // nodes that are not members may send it too
                     connections.served(channel);
+                }
+                if (request instanceof AppendEntriesRequest append) {
+                    electionTimeout.leaderSent(append.getTerm(), channel::isActive);
                 }
                 processor.handleRequest(context, responder, request);
             } else {

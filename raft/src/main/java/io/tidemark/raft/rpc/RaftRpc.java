@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +46,7 @@ public final class RaftRpc implements AutoCloseable {
     private final Endpoint address;
     private final BindAddress listenAddress;
     private final PeerNames names;
+    private final ElectionTimeout electionTimeout = new ElectionTimeout(System::nanoTime);
     private final @Nullable PeerTls tls;
     private final MessageSerializer messages;
     private final RpcServer server;
@@ -92,7 +94,7 @@ public final class RaftRpc implements AutoCloseable {
         this.connects = Threads.pool("raft-connect-" + address.getPort(), CONNECT_THREADS);
         PeerServer.Admission admission =
                 tls == null ? (connection, request) -> true : new PeerAdmission(() -> members.get())::admits;
-        PeerServer bolt = new PeerServer(listenAddress.host(), listenAddress.port(), tls, admission);
+        PeerServer bolt = new PeerServer(listenAddress.host(), listenAddress.port(), tls, admission, electionTimeout);
         this.server = new BoltRpcServer(bolt);
         RaftRpcServerFactory.addRaftRequestProcessors(server, raftRequests, cliRequests);
         this.client = RpcFactoryHelper.rpcFactory().createRpcClient(this::configure);
@@ -100,7 +102,16 @@ public final class RaftRpc implements AutoCloseable {
 
     /** Gives a new client this node's TLS setup and resolved names. */
     void configure(RpcClient created) {
-        ((PeerClient) created).configure(names, tls);
+        ((PeerClient) created).configure(names, tls, electionTimeout);
+    }
+
+    /** See {@link ElectionTimeout#watchSite}. The check must not block. */
+    public void watchSite(BooleanSupplier isLarge) {
+        electionTimeout.watchSite(isLarge);
+    }
+
+    ElectionTimeout electionTimeout() {
+        return electionTimeout;
     }
 
     /**
