@@ -24,7 +24,8 @@ public final class BrokerWrites implements AutoCloseable {
     public BrokerWrites(LocalCluster cluster, int count, int movesPerWrite) {
         this.movesPerWrite = movesPerWrite;
         PluginSettings settings = SimulatedBroker.settingsFor(cluster);
-        ScalePlan plan = new ScalePlan(count, count * movesPerWrite * POSITIONS_PER_MOVE, 100, 0, 0, 1, 0);
+        ScalePlan plan = new ScalePlan(
+                count, count * movesPerWrite * POSITIONS_PER_MOVE, 100, 0, 0, 1, ScalePlan.Overload.NONE, false);
         for (int index = 0; index < count; index++) {
             brokers.add(new SimulatedBroker(plan, settings, index));
         }

@@ -34,7 +34,13 @@ import picocli.CommandLine.Option;
             "The load holds if every move is durable within " + ScaleResult.LAG_MILLIS_MAX
                     + " ms, no node's consumerOffset.json gets older than " + ScaleResult.FILE_AGE_MILLIS_MAX
                     + " ms, the leader does not change and all stored offsets are correct. Each node gets a heap of "
-                    + "512 MB plus 100 bytes per position."
+                    + "512 MB plus 100 bytes per position.",
+            "",
+            "In an overload, the throughput must stay at " + OverloadResult.PEAK_PERCENT_MIN
+                    + " %% of its peak, and every broker must have a write "
+                    + "acknowledged every " + OverloadResult.STALL_MILLIS_MAX
+                    + " ms. No promotion or synchronous commit may take longer than that. The lag must be normal "
+                    + OverloadResult.RECOVERY_MILLIS_MAX + " ms after the end."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -55,7 +61,7 @@ final class ScaleCommand implements Callable<Integer> {
     private int brokers = 200;
 
     @Option(names = "--positions", paramLabel = "N", description = "Positions of all brokers together, in rows of 16.")
-    private int positions = 10_000_000;
+    private int positions = 1_000_000;
 
     @Option(names = "--moving", paramLabel = "PERCENT", description = "Share of the positions that move each second.")
     private double movingPercent = 5;
@@ -63,7 +69,8 @@ final class ScaleCommand implements Callable<Integer> {
     @Option(
             names = "--pause-millis",
             paramLabel = "N",
-            description = "Shortest time between the starts of two writes of one broker (default: the plug-in's).",
+            description =
+                    "Shortest time between the starts of two writes of one broker (default: the plug-in's). Nodes can ask for more.",
             showDefaultValue = CommandLine.Help.Visibility.NEVER)
     private Optional<Integer> pauseMillis = Optional.empty();
 
@@ -79,9 +86,25 @@ final class ScaleCommand implements Callable<Integer> {
     @Option(
             names = "--overload",
             paramLabel = "N",
-            description = "Seconds of twice the load after the measurement, followed by "
-                    + Measurements.RECOVERY_SECONDS + " s of the usual load.")
+            description = "Seconds of overload after the measurement, followed by " + Measurements.RECOVERY_SECONDS
+                    + " s of the usual load.")
     private int overloadSeconds;
+
+    @Option(
+            names = "--overload-factor",
+            paramLabel = "N",
+            description = "How many times as many positions move in the overload.")
+    private int overloadFactor = 2;
+
+    @Option(
+            names = "--throttle",
+            paramLabel = "PERCENT",
+            description =
+                    "Share of each 100 ms in which the nodes run during the overload, as under a container's CPU limit.")
+    private int runningPercent = 100;
+
+    @Option(names = "--slaves", description = "Give each broker a slave that follows its offsets.")
+    private boolean slaves;
 
     @Option(
             names = "--tree",
@@ -122,7 +145,15 @@ final class ScaleCommand implements Callable<Integer> {
         ScriptLauncher launcher;
         try {
             int pause = pauseMillis.orElseGet(() -> ScalePlan.pluginPauseMillis(brokers, positions, movingPercent));
-            plan = new ScalePlan(brokers, positions, movingPercent, pause, warmUpSeconds, seconds, overloadSeconds);
+            plan = new ScalePlan(
+                    brokers,
+                    positions,
+                    movingPercent,
+                    pause,
+                    warmUpSeconds,
+                    seconds,
+                    new ScalePlan.Overload(overloadSeconds, overloadFactor, runningPercent),
+                    slaves);
             launcher = new ScriptLauncher(tree, plan.heapMegabytes() + "m", List.of());
         } catch (IllegalArgumentException e) {
             throw new CommandLine.ParameterException(commandLine(out), e.getMessage(), e);
@@ -156,7 +187,7 @@ final class ScaleCommand implements Callable<Integer> {
     private ScaleResult measure(ScalePlan plan, ScriptLauncher launcher, Path directory)
             throws IOException, InterruptedException, ExecutionException {
         try (LocalCluster cluster = new LocalCluster(directory, Collections.nCopies(NODES, "127.0.0.1"), launcher)) {
-            cluster.set("positionsMax", Long.toString(2L * plan.positions()));
+            cluster.set("positionsMax", Long.toString(3L * plan.positions()));
             settings.forEach(cluster::set);
             cluster.form();
             try (ScaleRun run = new ScaleRun(plan, cluster, out)) {

@@ -6,7 +6,8 @@ package io.tidemark.bench.scale;
  * @param positions the positions of all brokers together
  * @param movingPercent the share of the positions that move each second
  * @param pauseMillis the shortest time between the starts of two writes of one broker
- * @param overloadSeconds for how long twice as many positions move, after the measurement
+ * @param overload what follows the measurement
+ * @param slaves whether a slave follows each broker
  */
 record ScalePlan(
         int brokers,
@@ -15,7 +16,24 @@ record ScalePlan(
         int pauseMillis,
         int warmUpSeconds,
         int seconds,
-        int overloadSeconds) {
+        Overload overload,
+        boolean slaves) {
+
+    /**
+     * A time of overload.
+     *
+     * @param factor how many times as many positions move
+     * @param runningPercent the share of the time in which the nodes may run
+     */
+    record Overload(int seconds, int factor, int runningPercent) {
+        static final Overload NONE = new Overload(0, 1, 100);
+
+        Overload {
+            requireRange("--overload", seconds, 0, 3_600);
+            requireRange("--overload-factor", factor, 1, 100);
+            requireRange("--throttle", runningPercent, 5, 100);
+        }
+    }
 
     /** The plug-in's pause between two scans is the longer of these: a fixed time, and a time per recently changed row. */
     private static final int PLUGIN_PAUSE_MILLIS_MIN = 25;
@@ -29,7 +47,6 @@ record ScalePlan(
         requireRange("--pause-millis", pauseMillis, 0, 1_000);
         requireRange("--warm-up", warmUpSeconds, 0, 3_600);
         requireRange("--seconds", seconds, 1, 3_600);
-        requireRange("--overload", overloadSeconds, 0, 3_600);
         if (!(movingPercent > 0 && movingPercent <= 100)) {
             throw new IllegalArgumentException("--moving=" + movingPercent + ", expected above 0 and at most 100");
         }

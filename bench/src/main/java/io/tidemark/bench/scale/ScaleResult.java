@@ -3,6 +3,7 @@ package io.tidemark.bench.scale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -48,6 +49,7 @@ record ScaleResult(
         if (wrongRows > 0) {
             shortfalls.add("stored offsets are wrong");
         }
+        overload().ifPresent(overload -> shortfalls.addAll(overload.shortfalls()));
         return shortfalls;
     }
 
@@ -60,7 +62,7 @@ record ScaleResult(
                 write latency    p50 %.1f ms, p99 %.1f ms, p99.9 %.1f ms, max %.1f ms
                 worst lag        %,d ms from a move to its acknowledgement
                 oldest file      %,d ms without a new consumerOffset.json
-                CPU time         %.2f us per position on the three nodes, which is %.2f cores
+                CPU time         %.2f us per position on the three nodes, which is %.2f cores at %,.0f writes/s
                 disk writes      %.1f MB/s per node
                 failed attempts  %s
                 leader changes   %d
@@ -79,8 +81,10 @@ record ScaleResult(
                 micros.getMaxValue() / 1e3,
                 load.worstLagMillis(),
                 fileAgeMillis,
-                usage.cpuMicrosPerPosition(),
+                // A busy node's own count arrives seconds after its CPU time was read.
+                usage.cpuNanos() / 1e3 / load.positions(),
                 usage.cpuNanos() / 1e9 / plan.seconds(),
+                (double) micros.getTotalCount() / plan.seconds(),
                 usage.writtenBytes() / MEGABYTE / NODES / plan.seconds(),
                 load.failures().isEmpty() ? "none" : load.failures(),
                 nodes.leaderChanges(),
@@ -91,18 +95,12 @@ record ScaleResult(
                 listMillis,
                 plan.positionsOf(0),
                 wrongRows == 0 ? "all correct" : wrongRows + " rows are wrong",
-                overload(),
+                overload().map(OverloadResult::report).orElse(""),
                 verdict());
     }
 
-    private String overload() {
-        return plan.overloadSeconds() == 0
-                ? ""
-                : String.format(
-                        Locale.ROOT,
-                        "overload         %,.0f positions/s achieved; the lag was normal %,d ms after its end%n",
-                        (double) load.overloadPositions() / plan.overloadSeconds(),
-                        load.recoveryMillis());
+    private Optional<OverloadResult> overload() {
+        return load.overload(plan.movesPerSecond(plan.positions()));
     }
 
     private String verdict() {

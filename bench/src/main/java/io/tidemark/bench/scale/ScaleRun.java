@@ -34,6 +34,10 @@ final class ScaleRun implements AutoCloseable {
     private final LocalCluster cluster;
     private final PrintWriter out;
     private final List<SimulatedBroker> brokers = new ArrayList<>();
+
+    /** A further broker, for {@link SimulatedBroker#probe}. */
+    private final SimulatedBroker promoted;
+
     private final ExecutorService bulk = Executors.newFixedThreadPool(BULK_THREADS);
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -42,6 +46,7 @@ final class ScaleRun implements AutoCloseable {
         this.cluster = cluster;
         this.out = out;
         PluginSettings settings = SimulatedBroker.settingsFor(cluster);
+        promoted = new SimulatedBroker(plan, settings, plan.brokers());
         for (int index = 0; index < plan.brokers(); index++) {
             brokers.add(new SimulatedBroker(plan, settings, index));
         }
@@ -50,6 +55,12 @@ final class ScaleRun implements AutoCloseable {
     ScaleResult run() throws IOException, InterruptedException, ExecutionException {
         long importStart = System.nanoTime();
         join(start(bulk, SimulatedBroker::attach));
+        if (plan.overload().seconds() > 0) {
+            promoted.attach();
+        }
+        if (plan.slaves()) {
+            join(start(bulk, SimulatedBroker::attachSlave));
+        }
         out.printf(
                 Locale.ROOT,
                 "Imported in %.1f s. Warming up for %d s, then measuring for %d s ...%n",
@@ -61,6 +72,10 @@ final class ScaleRun implements AutoCloseable {
         Measurements load = new Measurements(plan, System.nanoTime());
         List<Future<?>> writers = start(threads, broker -> broker.load(load));
         List<Future<?>> reporters = start(threads, broker -> broker.report(load));
+        if (plan.slaves()) {
+            watches.addAll(start(threads, broker -> broker.follow(load)));
+        }
+        List<Future<?>> overload = startOverload(load);
         Future<Long> listMillis =
                 threads.submit(() -> timeListing((load.measureEnd - load.measureStart) / 2 + load.measureStart));
         List<Path> files =
@@ -68,12 +83,15 @@ final class ScaleRun implements AutoCloseable {
         Future<Long> fileAgeMillis = threads.submit(() -> FileAges.watch(files, load));
         Future<NodeUsage> usage = threads.submit(() -> usageAt(load.measureStart));
         Future<NodeUsage> usageAtEnd = threads.submit(() -> usageAt(load.measureEnd));
+        // A node's first scrape is expensive, so it belongs to the warm-up.
+        new NodeMetrics(cluster.nodes()).poll();
         NodeMetrics nodes = new NodeMetrics(cluster.nodes());
         for (long at = load.measureStart; at - load.end < 0; at += POLL_NANOS) {
             NANOSECONDS.sleep(at - System.nanoTime());
             nodes.poll();
         }
         join(writers);
+        join(overload);
         nodes.poll();
         join(reporters);
 
@@ -91,6 +109,21 @@ final class ScaleRun implements AutoCloseable {
         brokers.forEach(SimulatedBroker::close);
         join(watches);
         return result;
+    }
+
+    private List<Future<?>> startOverload(Measurements load) {
+        return List.of(
+                threads.submit(() -> {
+                    promoted.probe(load);
+                    return null;
+                }),
+                threads.submit(() -> {
+                    if (plan.overload().runningPercent() < 100) {
+                        Throttle.run(
+                                cluster.nodes(), plan.overload().runningPercent(), load.measureEnd, load.overloadEnd);
+                    }
+                    return null;
+                }));
     }
 
     private NodeUsage usageAt(long at) throws IOException, InterruptedException {
@@ -125,6 +158,7 @@ final class ScaleRun implements AutoCloseable {
     @Override
     public void close() {
         brokers.forEach(SimulatedBroker::close);
+        promoted.close();
         bulk.shutdownNow();
         threads.shutdownNow();
     }

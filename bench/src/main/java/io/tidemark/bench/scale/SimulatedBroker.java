@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 
 import io.tidemark.broker.settings.PluginSettings;
+import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Rejection;
 import io.tidemark.broker.wire.Row;
@@ -56,6 +57,7 @@ final class SimulatedBroker implements AutoCloseable {
     private final Tidemark writer;
     private final Tidemark watcher;
     private final Tidemark reporter;
+    private final SimulatedSlave slave;
 
     private long token;
     private long sequence;
@@ -71,6 +73,7 @@ final class SimulatedBroker implements AutoCloseable {
         writer = new TidemarkConnection(settings, name);
         watcher = new TidemarkConnection(settings, name);
         reporter = new TidemarkConnection(settings, name);
+        slave = new SimulatedSlave(new TidemarkConnection(settings, name));
     }
 
     /** Returns the plug-in's default settings for a cluster. */
@@ -84,15 +87,44 @@ final class SimulatedBroker implements AutoCloseable {
 
     /** Claims the broker's name and imports its table. */
     void attach() throws IOException, InterruptedException {
-        long session = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-        token = retry(() -> {
-            writer.claim(0, 0, name + ":10911", session, false);
-            return writer.describeClaim().token;
-        });
-        seen = token;
+        claim();
         for (int from = 0; from < table.size(); from += IMPORT_POSITIONS) {
             write(table.range(from, IMPORT_POSITIONS));
         }
+    }
+
+    private void claim() throws IOException, InterruptedException {
+        long session = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        token = retry(() -> {
+            writer.claim(token, 0, name + ":10911", session, false);
+            return writer.describeClaim().token;
+        });
+        seen = token;
+    }
+
+    /** During the overload, repeats a promotion and a synchronous commit. For a broker that has no other load. */
+    void probe(Measurements run) throws IOException, InterruptedException {
+        for (long due = run.measureEnd; due - run.overloadEnd < 0; due = System.nanoTime() + 2 * SECOND_NANOS) {
+            NANOSECONDS.sleep(due - System.nanoTime());
+            long start = System.nanoTime();
+            // As in the plug-in, the first read moves the connection to a node that responds.
+            retry(writer::describeClaim);
+            claim();
+            retry(() -> StoredOffsets.list(writer));
+            long loaded = System.nanoTime();
+            request(table.move(1), false);
+            run.probed(loaded - start, System.nanoTime() - loaded);
+        }
+    }
+
+    /** Gives the slave its first state. */
+    void attachSlave() throws IOException, InterruptedException {
+        retry(slave::step);
+    }
+
+    /** Runs the slave until the broker is closed. */
+    void follow(Measurements run) throws InterruptedException {
+        slave.follow(run);
     }
 
     /** Keeps a watch open until the broker is closed. */
@@ -132,11 +164,13 @@ final class SimulatedBroker implements AutoCloseable {
         double nanosPerMove = SECOND_NANOS / plan.movesPerSecond(table.size());
         long pause = MILLISECONDS.toNanos(plan.pauseMillis());
         long written = 0;
+        long acknowledged = run.loadStart;
         // A random phase, because real brokers do not write in step.
         long lastWrite = run.loadStart - ThreadLocalRandom.current().nextLong(run.pauseNanos(run.loadStart, pause) + 1);
         while (true) {
             long oldestMove = run.timeOf((long) ((written + 1) * nanosPerMove));
             long wait = Math.max(run.pauseNanos(lastWrite, pause), Math.min(oldestMove - lastWrite, SECOND_NANOS));
+            wait = Math.max(wait, MILLISECONDS.toNanos(writer.pauseMillis()));
             NANOSECONDS.sleep(lastWrite + wait - System.nanoTime());
             lastWrite = System.nanoTime();
             if (lastWrite - run.end >= 0) {
@@ -151,6 +185,8 @@ final class SimulatedBroker implements AutoCloseable {
             long now = System.nanoTime();
             run.acknowledged(count, lastWrite, now);
             run.lagged(oldestMove, now);
+            run.progressed(acknowledged, now);
+            acknowledged = now;
         }
     }
 
@@ -173,9 +209,9 @@ final class SimulatedBroker implements AutoCloseable {
         return rows;
     }
 
-    /** Returns how many stored rows differ from the acknowledged writes. */
+    /** Returns how many stored rows, and rows of the slave, differ from the acknowledged writes. */
     int wrongRows() throws IOException, InterruptedException {
-        return table.wrongRows(list());
+        return table.wrongRows(list()) + (plan.slaves() ? table.wrongRows(slave.rowsAt(sequence)) : 0);
     }
 
     private void write(List<Row> rows) throws IOException, InterruptedException {
@@ -186,20 +222,20 @@ final class SimulatedBroker implements AutoCloseable {
                     + 3L * rows.get(next).key().length()
                     + 14L * rows.get(next).size();
             if (bytes + rowBytes > REQUEST_BYTES_MAX) {
-                request(rows.subList(first, next));
+                request(rows.subList(first, next), true);
                 first = next;
                 bytes = 0;
             }
             bytes += rowBytes;
         }
-        request(rows.subList(first, rows.size()));
+        request(rows.subList(first, rows.size()), true);
     }
 
-    private void request(List<Row> rows) throws IOException, InterruptedException {
+    private void request(List<Row> rows, boolean mayWait) throws IOException, InterruptedException {
         List<Rejection> rejections = retry(() -> {
             sequence++;
             long mark = System.currentTimeMillis();
-            return writer.write(new Write(token, sequence, seen, sequence, mark, 0, LINEAGE, rows, true));
+            return writer.write(new Write(token, sequence, seen, sequence, mark, 0, LINEAGE, rows, mayWait));
         });
         if (!rejections.isEmpty()) {
             throw new IOException(name + ": " + rejections.get(0).row + " was rejected: " + rejections.get(0).reason);
@@ -218,7 +254,8 @@ final class SimulatedBroker implements AutoCloseable {
                     throw new IOException(name + ": " + e.getMessage(), e);
                 }
                 onFailure.accept(e);
-                MILLISECONDS.sleep(pause);
+                long postponed = e instanceof RejectedException rejected ? rejected.postponedMillis() : 0;
+                MILLISECONDS.sleep(postponed > 0 ? postponed : pause);
             }
         }
     }
@@ -229,5 +266,6 @@ final class SimulatedBroker implements AutoCloseable {
         writer.close();
         watcher.close();
         reporter.close();
+        slave.close();
     }
 }

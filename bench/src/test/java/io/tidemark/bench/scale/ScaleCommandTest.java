@@ -38,9 +38,29 @@ class ScaleCommandTest {
     }
 
     @Test
+    @Tag("slow")
+    void slavesHaveEveryOffsetAfterAThrottledOverload() {
+        System.setProperty(
+                "tidemark.tree", Path.of("..").toAbsolutePath().normalize().toString());
+
+        int exitCode = execute(
+                "--brokers=60",
+                "--positions=6000",
+                "--warm-up=3",
+                "--seconds=1",
+                "--slaves",
+                "--overload=3",
+                "--throttle=50");
+
+        assertThat(exitCode).as(out.toString()).isIn(0, ScaleCommand.DID_NOT_HOLD);
+        assertThat(out.toString()).contains("all correct", "of the peak");
+    }
+
+    @Test
     void rejectsAnInvalidLoadBeforeItStartsNodes() {
         assertThat(execute("--brokers=10", "--positions=9")).isEqualTo(2);
         assertThat(execute("--moving=0")).isEqualTo(2);
+        assertThat(execute("--throttle=0")).isEqualTo(2);
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -65,7 +85,7 @@ class ScaleCommandTest {
 
     @Test
     void theLagCountsOnlyAfterTheWarmUp() {
-        Measurements load = new Measurements(new ScalePlan(1, 1, 5, 10, 5, 10, 0), 0);
+        Measurements load = new Measurements(new ScalePlan(1, 1, 5, 10, 5, 10, ScalePlan.Overload.NONE, false), 0);
 
         load.lagged(0, 4_000_000_000L);
         load.lagged(5_000_000_000L, 6_500_000_000L);
@@ -76,7 +96,8 @@ class ScaleCommandTest {
     @Test
     void overloadDoublesTheLoadAndIsMeasuredSeparately() {
         long second = 1_000_000_000L;
-        Measurements load = new Measurements(new ScalePlan(1, 1, 5, 10, 30, 10, 4), 0);
+        Measurements load =
+                new Measurements(new ScalePlan(1, 1, 5, 10, 30, 10, new ScalePlan.Overload(4, 2, 100), false), 0);
 
         assertThat(LongStream.of(10, 20, 40, 42, 44, 50).map(time -> load.loadNanos(time * second) / second))
                 .containsExactly(1L, 2L, 22L, 26L, 30L, 36L);
@@ -87,8 +108,25 @@ class ScaleCommandTest {
         load.lagged(43 * second, 47 * second);
         load.lagged(50 * second, 50 * second + 1);
         assertThat(List.of(load.positions(), load.worstLagMillis())).containsOnly(0L);
-        assertThat(load.overloadPositions()).isEqualTo(7);
-        assertThat(load.recoveryMillis()).isEqualTo(3_000);
+        OverloadResult overload = load.overload(100).orElseThrow();
+        assertThat(overload.positionsPerSecond()).isEqualTo(7 / 4.0);
+        assertThat(overload.recoveryMillis()).isEqualTo(3_000);
+        assertThat(overload.shortfalls()).isEmpty();
+    }
+
+    @Test
+    void aCollapseMissesEachTarget() {
+        long second = 1_000_000_000L;
+        Measurements load =
+                new Measurements(new ScalePlan(1, 1, 5, 10, 0, 10, new ScalePlan.Overload(20, 4, 50), false), 0);
+        load.acknowledged(1_000, 10 * second, 11 * second);
+        load.progressed(11 * second, 41 * second);
+        load.lagged(11 * second, 41 * second);
+        load.probed(11 * second, 0);
+
+        assertThat(load.overload(100).orElseThrow().shortfalls()).hasSize(4);
+        assertThat(load.timeOf(load.loadNanos(20 * second))).isEqualTo(20 * second);
+        assertThat(load.loadNanos(20 * second)).isEqualTo(50 * second);
     }
 
     @Test
