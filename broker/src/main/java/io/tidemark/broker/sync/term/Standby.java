@@ -4,6 +4,7 @@ import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.Claim;
@@ -196,11 +197,15 @@ public final class Standby {
         return passed || (!tokenAtCopy.isPresent() && own.branch != after.lineage.latest().branch);
     }
 
+    private static boolean mayBeEdited(TableState own) {
+        return own.hasUnmasteredReset() && own.isChangedOnSlave();
+    }
+
     private void witness(StoredState before, StoredState after) {
         if (after.claim.mark > before.claim.mark) {
             witness.masterWrote();
         }
-        if (marks < MARKS_UNTIL_CURRENT && context.mark.read().hasUnmasteredReset()) {
+        if (marks < MARKS_UNTIL_CURRENT && mayBeEdited(context.mark.read())) {
             // The change may be older than an edit of the slave's file.
             return;
         }
