@@ -156,7 +156,10 @@ class StandbyTest extends TermFixture {
         edited.fileDigest = 2;
         edited.commit(ROW, 0, 20);
         edited.commit(OTHER, 0, 20);
+        // This commit precedes the slave's start, but reaches Tidemark after it.
+        master.broker.commit(ROW, 0, 200);
         slave = slave(edited);
+        runBoth(3);
         publish(OTHER, 300);
 
         assertThat(slave.promote(2).query()).isEqualTo(20);
