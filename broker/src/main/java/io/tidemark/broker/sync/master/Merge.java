@@ -153,6 +153,7 @@ public final class Merge {
             renewIf(stored.overflowed, name);
         } else {
             comparison.kept(name, difference);
+            includesStored &= difference == Difference.AHEAD;
         }
     }
 
