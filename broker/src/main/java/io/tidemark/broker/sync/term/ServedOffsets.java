@@ -144,9 +144,9 @@ public final class ServedOffsets {
                     positions.forEach((queueId, substitute) -> {
                         if (holds(name, queueId, substitute)) {
                             context.offsets.commit(name, queueId, substitute.served);
-                            // Progress can bring the position back to the offset that it had before.
-                            context.touched.add(name, queueId);
                         }
+                        // Progress can bring the position back to the offset that it had before.
+                        context.touched.add(name, queueId);
                     });
                     positions.clear();
                 }
