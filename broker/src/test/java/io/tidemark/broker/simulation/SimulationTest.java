@@ -72,7 +72,8 @@ class SimulationTest {
                 2_055_696, 3_032_297, 3_032_704, 3_036_979, 3_004_060, 3_006_155, 3_017_864, 3_035_432, 3_035_806,
                 4_006_651, 4_015_553, 5_019_033, 5_028_206,
                 6_039_260,
-                6_098_902
+                6_098_902,
+                6_015_183, 6_052_676
             })
     void aRareSeedPasses(long seed) {
         assertThat(Script.of(seed, Setup.Bug.NONE).failure()).isEmpty();

@@ -309,6 +309,10 @@ public final class MasterTerm implements Term {
         }
         page.rows.forEach(row -> Rows.positions(row).keySet().forEach(queueId -> served.remove(row.key(), queueId)));
         current.apply(page);
+        if (!context.observes && page.rows.stream().anyMatch(row -> row.replace())) {
+            // Tidemark holds a reset until a consumer has it, but forgets a delete with the next write.
+            saves.now();
+        }
         return true;
     }
 
@@ -424,7 +428,8 @@ public final class MasterTerm implements Term {
         status.state = Status.State.ATTACHED;
         context.logger.info("attached " + role + " token=" + claim.token + " positions=" + copy.positions() + " "
                 + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(context.nanos() - startedNanos));
-        saves.afterMerge();
+        // After a crash, Tidemark's offsets are taken only if they descend from the saved table.
+        saves.now();
     }
 
     /** Drops the publisher, if any, and prepares the next merge. */

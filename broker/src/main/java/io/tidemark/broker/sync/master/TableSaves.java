@@ -17,8 +17,7 @@ final class TableSaves {
         this.context = context;
     }
 
-    /** Saves the table. After a crash, Tidemark's offsets are taken only if they descend from the saved table. */
-    void afterMerge() {
+    void now() {
         save(context.offsets::persist);
     }
 
