@@ -73,7 +73,8 @@ class SimulationTest {
                 4_006_651, 4_015_553, 5_019_033, 5_028_206,
                 6_039_260,
                 6_098_902,
-                6_015_183, 6_052_676
+                6_015_183, 6_052_676,
+                6_009_888
             })
     void aRareSeedPasses(long seed) {
         assertThat(Script.of(seed, Setup.Bug.NONE).failure()).isEmpty();

@@ -71,6 +71,18 @@ public final class Witness {
         }
     }
 
+    /** Forgets the held resets that a new master has overwritten with its own offsets. */
+    public void forgetDroppedResets(@Nullable Row before, Row after) {
+        for (int i = 0; i < after.size(); i++) {
+            int queueId = after.queueId(i);
+            if (!after.held(i)
+                    && Rows.isHeld(before, queueId)
+                    && !Objects.equals(Rows.offset(before, queueId), after.offset(i))) {
+                forget(after.key(), queueId);
+            }
+        }
+    }
+
     /**
      * Records the delete of a row.
      *

@@ -167,6 +167,8 @@ public final class Standby {
         witness.follow(after.lineage);
         if (before != null && isBySameMaster(before, after) && isLaterThanTable(before, after)) {
             witness(before, after);
+        } else if (before != null && !isBySameMaster(before, after)) {
+            after.rows.forEach((name, row) -> witness.forgetDroppedResets(rows.get(name), row));
         }
         marks += before != null && after.claim.mark > before.claim.mark ? 1 : 0;
         after.rows.forEach((name, row) -> {
