@@ -126,9 +126,7 @@ public final class SlaveTerm implements Term {
 
     /** Reports a client's commit. Thread-safe. */
     public void committed(String row, int queueId) {
-        synchronized (standby) {
-            standby.witness.forget(row, queueId);
-        }
+        standby.committed(row, queueId);
     }
 
     @Override

@@ -47,6 +47,9 @@ public final class Standby {
     /** How often the state's mark has advanced. */
     private long marks;
 
+    /** By row name, the value of {@link #marks} at a client's commit on this slave, while older changes may still arrive. */
+    private final Map<String, Long> marksAtCommit = new HashMap<>();
+
     private @Nullable Claim newestClaim;
 
     /** The newest change's token at the slave's last copy; empty once a state is known to be later than that copy. */
@@ -138,6 +141,12 @@ public final class Standby {
         tokenAtCopy = OptionalLong.of(newestClaim == null ? 0 : newestClaim.token);
     }
 
+    /** Reports a client's commit on this slave. */
+    public synchronized void committed(String row, int queueId) {
+        witness.forget(row, queueId);
+        marksAtCommit.put(row, marks);
+    }
+
     private void adoptProven() {
         int proven = waiting.size();
         for (Iterator<Change> newest = waiting.descendingIterator(); newest.hasNext() && !isProven(newest.next()); ) {
@@ -211,7 +220,11 @@ public final class Standby {
             // The change may be older than an edit of the slave's file.
             return;
         }
+        marksAtCommit.values().removeIf(atCommit -> marks - atCommit >= MARKS_UNTIL_CURRENT);
         after.rows.forEach((name, row) -> {
+            if (marksAtCommit.containsKey(name)) {
+                return;
+            }
             Row old = before.rows.get(name);
             if (row.size() > 0) {
                 witness.changed(old, row, !before.lineage.stamps.agree(after.lineage.stamps, Stamps.bucket(name)));
