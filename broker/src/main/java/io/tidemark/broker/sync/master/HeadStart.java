@@ -132,6 +132,13 @@ final class HeadStart {
         standby = null;
     }
 
+    /** Reports that RocketMQ has replaced the table, so that no merge can show what its consumers have missed. */
+    void tableReplaced() {
+        if (servedEarly && !merged && !complete) {
+            context.notices.raise(Notice.LATE_LOAD, "address=" + context.broker.address());
+        }
+    }
+
     private void reportIfLate(int outdated) {
         if (servedEarly && !merged && outdated > 0) {
             late = true;

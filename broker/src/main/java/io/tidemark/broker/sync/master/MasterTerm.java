@@ -530,6 +530,9 @@ public final class MasterTerm implements Term {
 
     @Override
     public void abort() {
+        if (context.mark.isReplaced()) {
+            headStart.tableReplaced();
+        }
         tidemark.close();
     }
 
