@@ -76,7 +76,8 @@ class SimulationTest {
                 6_015_183, 6_052_676,
                 6_009_888,
                 5_018_834,
-                6_033_357
+                6_033_357,
+                1_742
             })
     void aRareSeedPasses(long seed) {
         assertThat(Script.of(seed, Setup.Bug.NONE).failure()).isEmpty();

@@ -172,7 +172,7 @@ public final class Merge {
             boolean wasServed =
                     Objects.equals(origin.table.get(name, queueId), offset) || comparison.hasServedReset(name, queueId);
             // A reset at this broker is later than one that an earlier master received.
-            wasServed |= context.touched.wasReset(name) && Rows.changes(moved.get(name), queueId);
+            wasServed |= wasResetHere(name, queueId);
             if (accepts
                     && (isUnseen || waiting.isPending(name, queueId, offset, own, wasServed, isMoved(name, queueId)))) {
                 long target = waiting.target(name, queueId, offset, isUnseen, own);
@@ -198,6 +198,11 @@ public final class Merge {
         if (condition) {
             comparison.kept(name, Difference.RESET);
         }
+    }
+
+    /** Whether an operator has reset the position since the broker became master. */
+    private boolean wasResetHere(String name, int queueId) {
+        return context.touched.wasReset(name) && Rows.changes(moved.get(name), queueId);
     }
 
     private boolean isMoved(String name, int queueId) {
@@ -245,8 +250,8 @@ public final class Merge {
             served.take(name, queueId, released);
         }
         comparison.kept(name, difference);
-        includesStored &=
-                own != null && own >= offset && difference != Difference.DOUBT && difference != Difference.RESET;
+        boolean isLater = own == null ? before != null : own >= offset || wasResetHere(name, queueId);
+        includesStored &= isLater && difference != Difference.DOUBT && difference != Difference.RESET;
         report.declined +=
                 proven == null && isDeclined(difference, before, withinLog(name, queueId, offset), isUnseen) ? 1 : 0;
     }
