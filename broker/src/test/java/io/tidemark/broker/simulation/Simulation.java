@@ -218,7 +218,10 @@ final class Simulation {
     private void putBackDelayFile(Host host) {
         Delays old = host.snapshot.delayFile;
         if (old != null && host.store.delayFile != null && old.own() != host.store.delayFile.own()) {
-            host.store.delayFile = new Delays(old.own(), old.own(), world.newId(), old.dependency());
+            // Restoring what a failed start has overwritten is no reset.
+            boolean isLastSaved = host.store.record.contains(" delayFile=" + (1 + old.own()) + " ");
+            host.store.delayFile =
+                    isLastSaved ? old : new Delays(old.own(), old.own(), world.newId(), old.dependency());
             host.store.replaced = true;
         }
     }

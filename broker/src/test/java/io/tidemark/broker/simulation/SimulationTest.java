@@ -77,7 +77,8 @@ class SimulationTest {
                 6_009_888,
                 5_018_834,
                 6_033_357,
-                1_742
+                1_742,
+                6_069_994
             })
     void aRareSeedPasses(long seed) {
         assertThat(Script.of(seed, Setup.Bug.NONE).failure()).isEmpty();
