@@ -32,6 +32,9 @@ final class Doubts {
     @Nullable
     Exemption of(SimulatedBroker broker, Position position) {
         Ancestry ancestry = broker.tables.ancestry;
+        if (broker.duty.doubtsSlaves && protection.stored(position).kind() == Move.Kind.COMMIT_ON_SLAVE) {
+            return Exemption.LOG_LACKS_CHECKPOINT;
+        }
         for (Position queue : position.sharingStamp()) {
             Move own = broker.tables.twin(queue);
             Move witnessed = ancestry.witnessed.get(queue);

@@ -44,7 +44,8 @@ final class NoticeRules {
                 || (broker.isSlave() && world.oracle.protection.doubts.hasForked(broker));
         return switch (kind) {
             case "stalled-slave" -> world.replicas.hasJustStalled();
-            case "short-log", "other-log" -> unrelated || duty.obstacle != null;
+            case "short-log" -> unrelated || duty.obstacle != null || mayDeclineSlaveCommit(broker);
+            case "other-log" -> unrelated || duty.obstacle != null;
             case "replaced-file", "foreign-offsets", "name-clash" -> unrelated;
             case "diverged" -> unrelated || forked;
             case "dropped-changes" ->
@@ -56,6 +57,14 @@ final class NoticeRules {
             case "failed" -> true;
             default -> false;
         };
+    }
+
+    /** A slave can have other messages than its master after an unmerged run, or after a topic's deletion. */
+    private boolean mayDeclineSlaveCommit(SimulatedBroker broker) {
+        return (broker.duty.doubtsSlaves || broker.store.deletesTopicFrom(0))
+                && Position.ALL.stream()
+                        .flatMap(position -> world.oracle.movesAfter(position, 0))
+                        .anyMatch(move -> move.kind() == Move.Kind.COMMIT_ON_SLAVE);
     }
 
     /** Records that a consumer repeats messages whose commits Tidemark had. */

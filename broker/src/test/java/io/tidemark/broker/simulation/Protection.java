@@ -224,6 +224,8 @@ final class Protection {
         duty.precedes = doubts.precedes(broker.tables.ancestry);
         if (!broker.isSlave()) {
             duty.rank = ++doubts.masters;
+            duty.doubtsSlaves = broker.store.ranUnmerged;
+            broker.store.ranUnmerged = true;
             broker.tables.ancestry.written(duty, world.millis);
         }
         if (wasSlave) {
@@ -443,6 +445,7 @@ final class Protection {
         if (!duty.merged) {
             world.trace(() -> "oracle: " + master.host.name + " must have merged; obstacle=" + duty.obstacle);
             duty.merged = true;
+            master.store.ranUnmerged = false;
             mergedRank = duty.rank;
             published = true;
             mayLackClaim = false;

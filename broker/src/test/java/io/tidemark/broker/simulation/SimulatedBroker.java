@@ -86,6 +86,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.environment = new SimulatedEnvironment(world, host);
         this.hasReleasedJar = host.jar == Host.Jar.RELEASED;
         this.ranWithoutPlugin = !store.recordFollowsLastStart;
+        store.ranUnmerged |= ranWithoutPlugin;
         Mode mode = observes ? Mode.OBSERVE : world.setup.strict() ? Mode.STRICT : Mode.FULL;
         this.plugin = host.jar != Host.Jar.CURRENT && !observes
                 ? null

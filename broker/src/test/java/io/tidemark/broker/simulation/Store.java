@@ -33,6 +33,8 @@ final class Store {
 
     String record = "";
     boolean recordFollowsLastStart = true;
+    /** Whether a broker may have been master on this store since the last merge, as far as the next one can tell. */
+    boolean ranUnmerged;
 
     Store copy() {
         Store copy = new Store();
@@ -45,6 +47,7 @@ final class Store {
         copy.savedDigest = savedDigest;
         copy.record = record;
         copy.recordFollowsLastStart = recordFollowsLastStart;
+        copy.ranUnmerged = ranUnmerged;
         return copy;
     }
 
