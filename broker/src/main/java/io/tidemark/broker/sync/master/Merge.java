@@ -226,6 +226,7 @@ public final class Merge {
                     context.log.clamp(
                             RowNames.topic(name), queueId, offset, mayDiffer ? evidence.provenPosition : origin.cut),
                     difference == Difference.BEHIND && before != null ? before : 0);
+            report.unproven += proven < context.log.clamp(RowNames.topic(name), queueId, offset, origin.cut) ? 1 : 0;
         }
         boolean isMoved = isMoved(name, queueId);
         report.outdated += proven != null || (isMoved && difference.isTaken()) ? 1 : 0;

@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.wire.Claim;
 import java.util.function.LongConsumer;
@@ -30,9 +31,9 @@ final class Takeover {
      */
     LongConsumer merged(Evidence evidence, MergeReport merge, long consumed, boolean late) {
         String facts = facts(evidence);
-        String outcome = merge.objected ? "kept" : late ? "late" : "protected";
-        String text = merge.objected
-                ? "did not take all of Tidemark's offsets, because " + reason(evidence)
+        String outcome = merge.objection != null ? "kept" : late ? "late" : "protected";
+        String text = merge.objection != null
+                ? "did not take all of Tidemark's offsets, because " + reason(merge.objection)
                 : late
                         ? "served consumers before it had loaded Tidemark's newest offsets"
                         : evidence.isUpToDate() && consumed == 0
@@ -63,8 +64,8 @@ final class Takeover {
         return "event=" + (isRestart ? "restart" : "promotion") + " from=" + previous.owner + " to=" + address + " ";
     }
 
-    private static String reason(Evidence evidence) {
-        switch (evidence.objection()) {
+    private static String reason(Notice objection) {
+        switch (objection) {
             case SHORT_LOG:
                 return "its log lacks messages that they depend on";
             case OTHER_LOG:
