@@ -79,7 +79,8 @@ class SimulationTest {
                 6_033_357,
                 1_742,
                 6_069_994,
-                5_019_873, 6_018_058, 6_086_984
+                5_019_873, 6_018_058, 6_086_984,
+                6_090_835
             })
     void aRareSeedPasses(long seed) {
         assertThat(Script.of(seed, Setup.Bug.NONE).failure()).isEmpty();

@@ -25,6 +25,8 @@ public final class StoreRecord {
             .map(field -> " " + field + "=([0-9]{1,18})")
             .collect(Collectors.joining("", "version=1", "")));
 
+    /** Follows the fields while {@link #ranUnmerged}. Earlier releases ignore it. */
+    private static final String UNMERGED = " unmerged=1";
     /** Is recorded in place of a digest, and equals none. */
     private static final long NO_DIGEST = 999_999_999_999_999_999L;
     /** The start of the record of a plug-in without lineages, whose only content is its file time. */
@@ -50,6 +52,7 @@ public final class StoreRecord {
     private volatile boolean doubtsDelays;
 
     private volatile long topicDeletedPosition;
+    private volatile boolean ranUnmerged;
 
     private volatile long id;
     /** The number of times that the broker has saved its offsets or has stopped, as far as the record on disk shows. */
@@ -61,8 +64,8 @@ public final class StoreRecord {
 
     private final Saves offsetFile;
     private final Saves delayFile;
-    /** The numbers of the record on disk; empty before this process has written it. */
-    private long[] written = {};
+    /** The record on disk; empty before this process has written it. */
+    private String written = "";
 
     private volatile boolean failing;
 
@@ -134,6 +137,17 @@ public final class StoreRecord {
         offsetFile.forgetIfLost();
         delayFile.forgetIfLost();
         savesAtStart = saves;
+        ranUnmerged = files.record().contains(UNMERGED) || !files.recordFollowsLastStart();
+    }
+
+    /** Whether the broker may have been master since its last merge, so that its log's tail may differ from its slaves'. */
+    public boolean ranUnmerged() {
+        return ranUnmerged;
+    }
+
+    /** Reports that the broker is master, and has not merged yet. Does not wait for the disk. */
+    public void setUnmerged() {
+        ranUnmerged = true;
     }
 
     /** Whether the files have changed since this broker last saved them with the plug-in. */
@@ -196,6 +210,7 @@ public final class StoreRecord {
     /** Records that a master that has merged has saved a table with this mark, or will do so as it stops. */
     public synchronized void recordSave(long mark) {
         savesAtStart = Long.MAX_VALUE;
+        ranUnmerged = false;
         savedMark = files.hasOffsetFile() ? 0 : mark;
         try {
             write(saves + 1);
@@ -248,13 +263,14 @@ public final class StoreRecord {
             doubtsDelays ? NO_DIGEST : delayFile.previous,
             topicDeletedPosition
         };
-        if (!Arrays.equals(numbers, written)) {
-            StringBuilder text = new StringBuilder("version=1");
-            for (int i = 0; i < numbers.length; i++) {
-                text.append(' ').append(FIELDS.get(i)).append('=').append(numbers[i]);
-            }
+        StringBuilder text = new StringBuilder("version=1");
+        for (int i = 0; i < numbers.length; i++) {
+            text.append(' ').append(FIELDS.get(i)).append('=').append(numbers[i]);
+        }
+        text.append(ranUnmerged ? UNMERGED : "");
+        if (!written.contentEquals(text)) {
             files.writeRecord(text.toString());
-            written = numbers;
+            written = text.toString();
             saves = newSaves;
         }
     }

@@ -128,6 +128,7 @@ public final class MasterTerm implements Term {
         Origin start = newOrigin(cut);
         this.origin = start;
         this.first = start.state;
+        context.store.setUnmerged();
     }
 
     private Origin newOrigin(long cut) {
