@@ -80,7 +80,8 @@ class SimulationTest {
                 1_742,
                 6_069_994,
                 5_019_873, 6_018_058, 6_086_984,
-                6_090_835
+                6_090_835,
+                6_008_303, 6_068_429
             })
     void aRareSeedPasses(long seed) {
         assertThat(Script.of(seed, Setup.Bug.NONE).failure()).isEmpty();

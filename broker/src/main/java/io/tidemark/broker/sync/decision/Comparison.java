@@ -4,7 +4,9 @@ import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.report.Invariant;
+import io.tidemark.broker.wire.Row;
 import java.util.BitSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,18 @@ public final class Comparison {
         Decision.Seen seen = witness.of(row, queueId);
         boolean yields = witness.sawMaster() && (isMissing || ownStamps.of(Stamps.bucket(row)) == Stamps.UNKNOWN);
         return seen == Decision.Seen.NOTHING && yields ? Decision.Seen.PROGRESS : seen;
+    }
+
+    /** Whether the broker, as a slave, has seen a reset of the position, which is therefore later than its table. */
+    public boolean hasWitnessedReset(String row, int queueId) {
+        return evidence.isComplete() && witness.of(row, queueId) == Decision.Seen.RESET;
+    }
+
+    /** Whether the broker follows the resets that Tidemark holds for a row. */
+    public boolean acceptsChanges(Row stored) {
+        return evidence.acceptsChanges(stored.key())
+                || IntStream.range(0, stored.size())
+                        .anyMatch(i -> stored.held(i) && hasWitnessedReset(stored.key(), stored.queueId(i)));
     }
 
     public boolean hasServedReset(String row, int queueId) {

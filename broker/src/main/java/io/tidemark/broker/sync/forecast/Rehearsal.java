@@ -78,7 +78,7 @@ public final class Rehearsal {
                     continue;
                 }
                 boolean isDeclined = row.held(i)
-                        ? !evidence.acceptsChanges(row.key())
+                        ? !comparison.acceptsChanges(row)
                         : comparison.compare(row.key(), row.queueId(i), own, row.offset(i), false) == Difference.DOUBT;
                 long repeats = Repeats.between(log, row.key(), row.queueId(i), own, row.offset(i));
                 repeatsWithout += repeats;
