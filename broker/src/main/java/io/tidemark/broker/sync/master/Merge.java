@@ -116,7 +116,8 @@ public final class Merge {
         if (row != null && copy.putListed(row) && unseen == null && !Rows.hasHeld(row) && !moved.containsKey(name)) {
             return;
         }
-        boolean accepts = context.followsChanges(name) && (row == null ? evidence.acceptsChanges(name) : comparison.acceptsChanges(row));
+        boolean accepts = context.followsChanges(name)
+                && (row == null ? evidence.acceptsChanges(name) : comparison.acceptsChanges(row));
         if (unseen != null && Rows.isReset(unseen)) {
             comparison.kept(name, Difference.RESET);
             report.droppedChanges += accepts ? 0 : 1;
@@ -174,8 +175,10 @@ public final class Merge {
             // A reset at this broker is later than one that an earlier master received.
             wasServed |= wasResetHere(name, queueId);
             boolean isMoved = isMoved(name, queueId);
-            boolean wasMissed = !wasServed && !isMoved && !origin.isRetry && comparison.hasWitnessedReset(name, queueId);
-            if (accepts && (isUnseen || wasMissed || waiting.isPending(name, queueId, offset, own, wasServed, isMoved))) {
+            boolean wasMissed =
+                    !wasServed && !isMoved && !origin.isRetry && comparison.hasWitnessedReset(name, queueId);
+            if (accepts
+                    && (isUnseen || wasMissed || waiting.isPending(name, queueId, offset, own, wasServed, isMoved))) {
                 long target = waiting.target(name, queueId, offset, isUnseen, own);
                 report.rewound += own != null && own > target ? 1 : 0;
                 served.remove(name, queueId);

@@ -23,7 +23,8 @@ public final class MergeReport {
     /** The positions for which Tidemark had a later offset than the broker. */
     public int outdated;
     /** The notice that says why the broker has not taken all of Tidemark's offsets, if there is one. */
-    @Nullable Notice objection;
+    @Nullable
+    Notice objection;
 
     /** @param hasTakenState whether the table has an earlier state, so that a short log alone does no harm */
     void raise(Context context, Evidence evidence, int storedPositions, boolean hasTakenState) {
@@ -40,7 +41,8 @@ public final class MergeReport {
         declined += unproven;
         if (!context.observes && (keepsOwn || unproven > 0)) {
             objection = keepsOwn ? evidence.objection() : Notice.SHORT_LOG;
-            context.notices.raise(objection, "declined=" + declined + positions + " address=" + context.broker.address());
+            context.notices.raise(
+                    objection, "declined=" + declined + positions + " address=" + context.broker.address());
         }
     }
 }
