@@ -98,6 +98,17 @@ class RealFailuresTest {
     }
 
     @Test
+    void aMasterThatRanAloneSkipsNoMessageForItsSlavesCommit() {
+        consumeOn(PLAIN_SLAVE);
+        // Only the slave keeps these ten messages, and the group reads them there.
+        play(PRODUCE.with(10), SEND, POWER_CUT.on(MASTER), CONSUME.with(0), WAIT);
+        // The master stores others at their offsets, and crashes before it saves its table.
+        play(CUT_OFF.on(MASTER), STARTS, PRODUCE.with(10), SEND, CRASHES, TIDEMARK_UP.with(0), STARTS);
+        assertResumesAt(100);
+        assertThat(simulation.world.tidemark.notice()).isEqualTo("short-log");
+    }
+
+    @Test
     void aLiveMasterIsDeposed() {
         consumeOn(CONTROLLER);
         play(DEPOSE.on(MASTER), PRODUCE.with(5), CONSUME.with(0), WAIT, ELECTION);
