@@ -154,7 +154,8 @@ public final class Merge {
             renewIf(stored.overflowed, name);
         } else {
             comparison.kept(name, difference);
-            includesStored &= difference == Difference.AHEAD;
+            // The row may predate a delete, unless the table began empty.
+            includesStored &= difference == Difference.AHEAD || evidence.table == Decision.Table.LOST;
         }
     }
 
