@@ -11,6 +11,10 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.ChannelGroupFuture;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +32,9 @@ final class PeerServer extends RpcServer {
     private final Admission admission;
     private final ElectionTimeout electionTimeout;
     private final PeerConnectionLimit connections = new PeerConnectionLimit();
+
+    /** The accepted connections. Once closed, this group also closes each connection that is added later. */
+    private final ChannelGroup accepted = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE, true);
 
     /** Authorizes requests. Thread-safe. */
     @FunctionalInterface
@@ -74,7 +81,19 @@ final class PeerServer extends RpcServer {
             if (tls != null) {
                 tls.accept(channel);
             }
+            accepted.add(channel);
         }
+    }
+
+    /**
+     * Closes all connections, including those that are still being accepted. bolt closes the port in the background,
+     * and leaves such connections open. A leader would keep sending its snapshot to this stopped server, even after a
+     * new server in this JVM has opened the port.
+     */
+    @Override
+    protected boolean doStop() {
+        ChannelGroupFuture unused = accepted.close();
+        return super.doStop();
     }
 
     @Override
