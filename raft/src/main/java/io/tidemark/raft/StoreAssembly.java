@@ -213,8 +213,8 @@ final class StoreAssembly {
         stateMachine = new OffsetStateMachine(table, leadership, snapshots, effects, faults);
     }
 
-    private void saveHistory(TableSummary saved) {
-        history.recorder().fileSaved(saved);
+    private void saveHistory(TableSummary saved, Runnable durable) {
+        history.recorder().fileSaved(saved, durable);
     }
 
     private OffsetCommitBatcher createBatcher() {

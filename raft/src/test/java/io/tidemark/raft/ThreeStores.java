@@ -62,7 +62,7 @@ abstract class ThreeStores {
                     TestSettings.of(nodeId, members, root, root.resolve("raft/log"), form),
                     new StoreHost(
                             new Troubles(),
-                            new StoreObserver() {},
+                            observer(nodeId),
                             faults::add,
                             Runnable::run,
                             timer,
@@ -70,6 +70,10 @@ abstract class ThreeStores {
         } catch (Exception e) {
             throw new IllegalStateException(nodeId, e);
         }
+    }
+
+    StoreObserver observer(String nodeId) {
+        return new StoreObserver() {};
     }
 
     ReplicatedOffsetStore store(String nodeId) {

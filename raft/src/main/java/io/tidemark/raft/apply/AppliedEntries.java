@@ -25,8 +25,14 @@ public interface AppliedEntries {
     /** Reports that a snapshot up to this index is about to be saved. A restart will not replay those entries. */
     default void snapshotSaving(long index) {}
 
-    /** Like {@link #snapshotSaving}, for an earlier state whose entries have all been reported. Any thread may call this. */
-    default void fileSaved(TableSummary state) {}
+    /**
+     * Reports that a restart could skip the entries up to this state, which have all been reported. Any thread may call this.
+     *
+     * @param durable runs once the history no longer needs a replay of those entries; never if the history is failing. Must not block
+     */
+    default void fileSaved(TableSummary state, Runnable durable) {
+        durable.run();
+    }
 
     /** Reports that a snapshot has replaced the table. */
     default void snapshotLoaded() {}

@@ -42,6 +42,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,7 +87,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
             Troubles troubles,
             StoreObserver observer,
             StartFault startFault,
-            Consumer<TableSummary> saveHistory,
+            BiConsumer<TableSummary, Runnable> saveHistory,
             Consumer<RuntimeException> onCorruptLog) {
         this.table = table;
         this.startFault = startFault;

@@ -11,7 +11,7 @@ import io.tidemark.raft.storage.CurrentTable;
 import io.tidemark.raft.storage.TidemarkServiceFactory;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +30,7 @@ final class NodeTable implements CurrentTable {
     private final Node node;
     private final SnapshotOrigin origin;
     private final TidemarkServiceFactory storage;
-    private final Consumer<TableSummary> saveHistory;
+    private final BiConsumer<TableSummary, Runnable> saveHistory;
 
     /** The end of the log when the node started, or the highest value until then. */
     private volatile long logEndAtStart = Long.MAX_VALUE;
@@ -45,7 +45,7 @@ final class NodeTable implements CurrentTable {
             Node node,
             SnapshotOrigin origin,
             TidemarkServiceFactory storage,
-            Consumer<TableSummary> saveHistory) {
+            BiConsumer<TableSummary, Runnable> saveHistory) {
         this.storage = storage;
         this.saveHistory = saveHistory;
         this.table = table;
@@ -115,13 +115,16 @@ final class NodeTable implements CurrentTable {
     }
 
     @Override
-    public boolean prepareStartFrom(TableSummary state) {
+    public void prepareStartFrom(TableSummary state, Runnable ready) {
         // Until JRaft counts an entry as applied, its event may not have reached the history.
         if (index() < state.index()) {
-            return false;
+            return;
         }
-        saveHistory.accept(state);
+        // A leader can apply entries before it has stored them, and membersIndex() knows only the stored ones.
+        if (!storage.hasStored(state.index(), state.term())) {
+            return;
+        }
         storage.recordLogEnd();
-        return true;
+        saveHistory.accept(state, ready);
     }
 }

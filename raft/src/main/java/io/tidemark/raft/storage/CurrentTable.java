@@ -23,8 +23,12 @@ public interface CurrentTable {
     /** Writes the table in the snapshot format, and fsyncs the file. */
     Written writeTo(Path file) throws IOException;
 
-    /** Does what accompanies a snapshot, so that the node can start from this state. Returns false if it is too early for that. */
-    boolean prepareStartFrom(TableSummary state);
+    /**
+     * Does what accompanies a snapshot, so that the node can start from this state.
+     *
+     * @param ready runs on any thread once such a start loses nothing, which may be never. Must not block
+     */
+    void prepareStartFrom(TableSummary state, Runnable ready);
 
     /** A file, and the state that it holds. */
     record Written(SnapshotFile file, TableSummary state) {}

@@ -95,16 +95,20 @@ public final class SnapshotPublisher implements AutoCloseable {
         if (!queued.compareAndSet(false, true)) {
             return;
         }
+        execute(() -> {
+            queued.set(false);
+            // The previous process may have published entries that are only in the log.
+            if (table.isReplayed() || !Files.exists(published)) {
+                publication.run();
+            } else {
+                onCurrent.run();
+            }
+        });
+    }
+
+    private void execute(Runnable task) {
         try {
-            thread.execute(() -> {
-                queued.set(false);
-                // The previous process may have published entries that are only in the log.
-                if (table.isReplayed() || !Files.exists(published)) {
-                    publication.run();
-                } else {
-                    onCurrent.run();
-                }
-            });
+            thread.execute(task);
         } catch (RejectedExecutionException e) {
             LOG.debug("not published: the node is stopping", e);
         }
@@ -151,23 +155,23 @@ public final class SnapshotPublisher implements AutoCloseable {
                 prepare();
                 beforeStep.before("write");
                 CurrentTable.Written written = table.writeTo(temporary);
-                boolean startable = written.file().bytes() >= SnapshotScheduler.LARGE_BYTES
-                        && !table.isQuickToReplay()
-                        && table.prepareStartFrom(written.state());
                 replacePublished(trusted);
-                if (startable) {
-                    recordForStart(written);
-                }
                 finish(index, published);
+                if (written.file().bytes() >= SnapshotScheduler.LARGE_BYTES && !table.isQuickToReplay()) {
+                    table.prepareStartFrom(written.state(), () -> execute(() -> recordForStart(written)));
+                }
             }
         });
     }
 
-    private void recordForStart(CurrentTable.Written written) throws IOException {
+    /** Records a file for the next start. If a newer file has replaced it, the record matches nothing, which is harmless. */
+    private void recordForStart(CurrentTable.Written written) {
         try {
             PublishedSnapshot.record(directory, written.file(), written.state(), table.membersIndex());
         } catch (NoSuchFileException e) {
             LOG.debug("a new snapshot has replaced the one that was to get the record", e);
+        } catch (IOException | RuntimeException e) {
+            failed(e);
         }
     }
 
@@ -178,10 +182,14 @@ public final class SnapshotPublisher implements AutoCloseable {
             onCurrent.run();
             return true;
         } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot publish the snapshot file={}", published, e);
-            troubles.report(TROUBLE, "cannot publish " + published + ": " + e);
+            failed(e);
             return false;
         }
+    }
+
+    private void failed(Exception cause) {
+        LOG.warn("cannot publish the snapshot file={}", published, cause);
+        troubles.report(TROUBLE, "cannot publish " + published + ": " + cause);
     }
 
     private void publish(NewestSnapshot snapshot) throws IOException {

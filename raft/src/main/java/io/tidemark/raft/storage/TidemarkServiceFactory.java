@@ -1,6 +1,7 @@
 package io.tidemark.raft.storage;
 
 import com.alipay.sofa.jraft.JRaftServiceFactory;
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -76,6 +77,13 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
         if (present != null) {
             present.recordEnd();
         }
+    }
+
+    /** Whether the log has stored this entry, so that {@link #configurations} has all configurations before it. Reads the log. */
+    public boolean hasStored(long index, long term) {
+        VerifiedLogStorage present = log;
+        LogEntry entry = present == null || present.getLastLogIndex() < index ? null : present.getEntry(index);
+        return entry != null && entry.getId().getTerm() == term;
     }
 
     /** Returns the number of the log write in progress, counted from 1, or 0 if there is none. Never blocks. */

@@ -41,7 +41,7 @@ final class FakeTable implements CurrentTable {
     }
 
     @Override
-    public boolean prepareStartFrom(TableSummary state) {
-        return true;
+    public void prepareStartFrom(TableSummary state, Runnable ready) {
+        ready.run();
     }
 }

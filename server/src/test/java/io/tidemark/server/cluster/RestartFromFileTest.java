@@ -14,6 +14,7 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,14 +47,12 @@ class RestartFromFileTest {
                 long reset = client.reset(List.of(new Position(PositionKey.of("", "t", "reset", 0), 0)))
                         .revision();
                 commitUntilRecorded(client, node);
-                requireState(client, reset);
                 node.kill();
                 cluster.start();
                 node.awaitOutput("starting from file=");
                 requireState(client, reset);
 
                 commitUntilRecorded(client, node);
-                requireState(client, reset);
                 node.kill();
                 Files.writeString(node.consumerOffsets(), "{}");
                 cluster.start();
@@ -68,6 +67,7 @@ class RestartFromFileTest {
         await().atMost(ClusterNode.PATIENCE).until(() -> {
             long revision = moveAll(client);
             await().atMost(ClusterNode.PATIENCE)
+                    .pollInterval(Duration.ofMillis(1)) // the kill must follow the record closely
                     .ignoreExceptions()
                     .until(() -> node.raftSnapshotIndex() >= revision
                             || Files.readAllLines(node.raftSnapshot().resolveSibling("published"))

@@ -131,15 +131,20 @@ final class HistoryRecorder implements AppliedEntries {
 
     @Override
     public synchronized void snapshotSaving(long index) {
-        fileSaved(table.summary());
+        fileSaved(table.summary(), () -> {});
     }
 
     @Override
-    public synchronized void fileSaved(TableSummary state) {
+    public synchronized void fileSaved(TableSummary state, Runnable durable) {
         Mark saved = Mark.of(state);
         if (recording) {
             // If the queue is full, the next event stops the recording and notes its end.
-            boolean unused = queueEvent(EVENT_BYTES, store -> store.recorded(saved));
+            boolean unused = queueEvent(EVENT_BYTES, store -> {
+                store.recorded(saved);
+                durable.run();
+            });
+        } else if (state.formatLevel() < FormatLevel.HISTORY) {
+            durable.run();
         }
     }
 
