@@ -420,6 +420,8 @@ public final class Replicator {
                     "RocketMQ has copied another broker's offsets into this broker; comparing them with Tidemark's");
             context.mark.inheritTrust(context.store.id(), followed);
             context.mark.acceptRow();
+            // The copied mark does not cover a row that only this broker had.
+            context.mark.setChangedOnSlave();
             if (standby != null) {
                 standby.copied();
             }
