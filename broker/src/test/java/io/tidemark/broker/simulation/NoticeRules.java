@@ -47,7 +47,7 @@ final class NoticeRules {
             case "short-log" -> unrelated || duty.obstacle != null || mayDeclineSlaveCommit(broker);
             case "other-log" -> unrelated || duty.obstacle != null;
             case "replaced-file", "foreign-offsets", "name-clash" -> unrelated;
-            case "diverged" -> unrelated || forked;
+            case "diverged" -> unrelated || forked || (world.oracle.hasSeenRewind() && keepsSlaveCommit(broker));
             case "dropped-changes" ->
                 !world.oracle.resets.isEmpty()
                         && (unrelated || forked || handicap != null || broker.store.deletesTopicFrom(0));
@@ -57,6 +57,10 @@ final class NoticeRules {
             case "failed" -> true;
             default -> false;
         };
+    }
+
+    private static boolean keepsSlaveCommit(SimulatedBroker broker) {
+        return broker.tables.twin.values().stream().anyMatch(move -> move.kind() == Move.Kind.COMMIT_ON_SLAVE);
     }
 
     /** A slave can have other messages than its master after an unmerged run, or after a topic's deletion. */
