@@ -163,7 +163,7 @@ public final class Trial {
         Received received = group.drain(broker);
         Map<Integer, Long> offsets = broker.admin().offsets(side.topic(), side.group());
         check("the broker is attached, and Tidemark has its offsets " + offsets.values(), () -> {
-            Tidemark.awaitValue("tidemarkState", () -> state(broker), "ATTACHED");
+            broker.awaitPluginState("ATTACHED");
             tidemark().awaitOffsets(broker, side.topic(), side.group(), offsets);
         });
         return received;
