@@ -81,12 +81,15 @@ final class IncomingChanges {
         return changed;
     }
 
-    /** Overwrites a change with the broker's own row, except for a client's commit in a row that the broker lacks. */
+    /** Overwrites a change with the broker's own row, but deletes an absent row only together with its topic. */
     private void decline(Row change, Map<String, Row> batch) {
         String name = change.key();
         if (Rows.isReset(change)) {
             context.notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
-        } else if (!context.offsets.rows().containsKey(name) && !wasReplaced(name)) {
+        }
+        boolean isAbsent = !context.offsets.rows().containsKey(name) && !wasReplaced(name);
+        if (isAbsent && (context.observes || !Rows.isReset(change))) {
+            context.retained.add(name);
             return;
         }
         batch.remove(name);
