@@ -39,7 +39,7 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 3:30               |      | 0      | -             | -1 own forks sent
             SAME      | 2:19 same          | 100  | 950    | -             | 100 forks sent
             SAME      | 2:19 same          | 100  | 1500   | unseen        | 1000 sent outdated
-            SAME      | 3:30 same detached | 100  | 950    | unseen        | 900 sent outdated
+            SAME      | 3:30 same detached | 100  | 950    | unseen        | 900 sent outdated declined
             SAME      | 2:19 same          | 1200 | 1500   | unseen        | 1200 sent outdated
             SAME      | 2:19 same          | 200  | 100    | unseen        | 100 stamp outdated rewound
             SAME      | 2:19               | 100  | 150    | moved         | 150 outdated
@@ -48,7 +48,7 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:19               | 100  | 200    | observer      | 100 forks outdated retained
             SAME      | 2:19               | 100  |        | -             | -1
             SAME      | 2:19 same          | 100  |        | -             | 100 sent
-            SAME      | 2:19 unmerged      | 100  |        | -             | 100 stamp sent
+            SAME      | 2:19 unmerged      | 100  |        | -             | 100 stamp forks sent
             SAME      | 2:19 same          | 100  |        | overflow      | -1 stamp
             SHORT     | 2:19 same          | 100  | 200    | -             | 100 forks sent declined
             SHORT     | 2:19 same          | 200  | 100    | -             | 200 sent
