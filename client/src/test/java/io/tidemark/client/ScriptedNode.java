@@ -27,6 +27,7 @@ public final class ScriptedNode implements AutoCloseable {
 
     private final Behaviour behaviour;
     private final ServerSocket listener;
+    private final Thread acceptor;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<RemotingCommand> requests = new CopyOnWriteArrayList<>();
 
@@ -37,7 +38,7 @@ public final class ScriptedNode implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        start("accept", this::accept);
+        acceptor = start("accept", this::accept);
     }
 
     /** Returns a node that responds to every request with this error. */
@@ -58,6 +59,12 @@ public final class ScriptedNode implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
+        // A thread that waits in accept() keeps the port open, and can still get a connection.
+        try {
+            acceptor.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         for (Socket socket : sockets) {
             socket.close();
         }
@@ -90,7 +97,7 @@ public final class ScriptedNode implements AutoCloseable {
         void run() throws IOException;
     }
 
-    private static void start(String name, Loop loop) {
+    private static Thread start(String name, Loop loop) {
         Thread thread = new Thread(
                 () -> {
                     try {
@@ -105,6 +112,7 @@ public final class ScriptedNode implements AutoCloseable {
                 "scripted-node-" + name);
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 
     /** The client's end of a connection. */

@@ -32,6 +32,7 @@ public final class MockNode implements AutoCloseable {
     volatile boolean reading = true;
 
     private final ServerSocket listener;
+    private final Thread acceptor = new Thread(this::accept, "mock-node");
 
     public MockNode() throws IOException {
         this(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
@@ -39,7 +40,7 @@ public final class MockNode implements AutoCloseable {
 
     MockNode(ServerSocket listener) {
         this.listener = listener;
-        new Thread(this::accept, "mock-node").start();
+        acceptor.start();
     }
 
     /** Connects as broker-a. Each setting is {@code key=value}. */
@@ -113,6 +114,12 @@ public final class MockNode implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
+        // A thread that waits in accept() keeps the port open, and can still get a connection.
+        try {
+            acceptor.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         dropConnections();
     }
 }

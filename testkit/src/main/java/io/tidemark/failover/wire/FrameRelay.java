@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class FrameRelay implements Closeable {
 
     private final ServerSocket listening;
+    private final Thread acceptor;
     private final ServerAddress node;
     private final List<ServerAddress> others;
     private final Mischief mischief;
@@ -33,7 +34,7 @@ public final class FrameRelay implements Closeable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        start("relay-to-" + node, this::accept);
+        acceptor = start("relay-to-" + node, this::accept);
     }
 
     /** Where it listens. */
@@ -44,6 +45,12 @@ public final class FrameRelay implements Closeable {
     @Override
     public void close() throws IOException {
         listening.close();
+        // A thread that waits in accept() keeps the port open, and can still get a connection.
+        try {
+            acceptor.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         connections.forEach(RelayedConnection::close);
     }
 
@@ -64,9 +71,10 @@ public final class FrameRelay implements Closeable {
         }
     }
 
-    private static void start(String name, Runnable work) {
+    private static Thread start(String name, Runnable work) {
         Thread thread = new Thread(work, name);
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 }
