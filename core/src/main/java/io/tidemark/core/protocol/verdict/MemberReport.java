@@ -2,6 +2,7 @@ package io.tidemark.core.protocol.verdict;
 
 import io.tidemark.core.protocol.BodyReader;
 import io.tidemark.core.protocol.BodyWriter;
+import io.tidemark.core.protocol.InvalidFieldException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
