@@ -139,4 +139,31 @@ class ForecastTest {
         play(TIDEMARK_DOWN.with(0), CRASH.on(MASTER), START.on(MASTER), CONSUME.with(50), TIDEMARK_UP.with(0), WAIT);
         assertThat(record()).contains("avoided=0 outcome=late");
     }
+
+    @Test
+    void theRecordOfARestartSaysThatTidemarkHadMissedTheLastRun() {
+        consumeOn(Setup.PLAIN);
+        play(TIDEMARK_DOWN.with(0), CONSUME.with(10), WAIT, WAIT, WAIT);
+        play(CRASH.on(MASTER), TIDEMARK_UP.with(0), START.on(MASTER), WAIT);
+
+        assertThat(record()).contains("event=restart", "outcome=stale");
+    }
+
+    @Test
+    void theRecordOfAPromotionSaysThatTidemarkHadMissedTheLastMessages() {
+        consumeOn(CONTROLLER.withoutCopies());
+        play(CUT_OFF.on(MASTER), WAIT, WAIT, PRODUCE.with(10), CONSUME.with(10), SEND);
+        play(CRASH.on(MASTER), PROMOTE.with(0), WAIT);
+
+        assertThat(record()).contains("event=promotion", "outcome=stale");
+    }
+
+    @Test
+    void aPromotionIsProtectedIfOnlyTheSlaveWasCutOffOrTheElectionIsSlow() {
+        consumeOn(CONTROLLER.withoutCopies());
+        play(CUT_OFF.on(SLAVE), WAIT, WAIT, PRODUCE.with(10), CONSUME.with(10), SEND);
+        play(CRASH.on(MASTER), WAIT, WAIT, TIDEMARK_UP.with(0), PROMOTE.with(0), WAIT);
+
+        assertThat(record()).contains("event=promotion", "outcome=protected");
+    }
 }

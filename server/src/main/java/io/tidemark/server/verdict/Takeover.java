@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param avoided the number of messages that were not repeated; 0 for an observer, which only estimates it
  */
 public record Takeover(String sentence, String facts, String outcome, long avoided) {
-    public static final List<String> OUTCOMES = List.of("protected", "kept", "late", "observed");
+    public static final List<String> OUTCOMES = List.of("protected", "kept", "stale", "late", "observed");
 
     private static final Pattern FACTS =
             Pattern.compile(" \\((event=\\S+ from=\\S* to=\\S+ avoided=(-?[0-9]{1,15}) outcome=("

@@ -124,7 +124,7 @@ public final class MasterTerm implements Term {
         this.saves = new TableSaves(context, forecast);
         this.delays = new MasterDelays(context, role);
         this.headStart = new HeadStart(context, served, delays, this::branch, standby);
-        this.takeover = new Takeover(context);
+        this.takeover = new Takeover(context, standby);
         Origin start = newOrigin(cut);
         this.origin = start;
         this.first = start.state;

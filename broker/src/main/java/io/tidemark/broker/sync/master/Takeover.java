@@ -1,21 +1,28 @@
 package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a promotion or restart for Tidemark's history. Not thread-safe. */
 final class Takeover {
+    /** An attached master writes every second, and a busy cluster can delay that by a few more. */
+    private static final long STALE_MILLIS = 5_000;
+
     private final Context context;
+    private final @Nullable Standby standby;
 
     /** The claim that this master has replaced, or null if it has seen none. */
     private @Nullable Claim previous;
 
-    Takeover(Context context) {
+    Takeover(Context context, @Nullable Standby standby) {
         this.context = context;
+        this.standby = standby;
     }
 
     /** Reports a claim that is not this term's. */
@@ -31,14 +38,23 @@ final class Takeover {
      */
     LongConsumer merged(Evidence evidence, MergeReport merge, long consumed, boolean late) {
         String facts = facts(evidence);
-        String outcome = merge.objection != null ? "kept" : late ? "late" : "protected";
-        String text = merge.objection != null
-                ? "did not take all of Tidemark's offsets, because " + reason(merge.objection)
-                : late
-                        ? "served consumers before it had loaded Tidemark's newest offsets"
-                        : evidence.isUpToDate() && consumed == 0
-                                ? "its own offsets were at least as new as Tidemark's"
-                                : "resumed from Tidemark's offsets";
+        String outcome;
+        String text;
+        if (merge.objection != null) {
+            outcome = "kept";
+            text = "did not take all of Tidemark's offsets, because " + reason(merge.objection);
+        } else if (isStale(evidence)) {
+            outcome = "stale";
+            text = "the previous master had stopped writing to Tidemark before it ended";
+        } else if (late) {
+            outcome = "late";
+            text = "served consumers before it had loaded Tidemark's newest offsets";
+        } else {
+            outcome = "protected";
+            text = evidence.isUpToDate() && consumed == 0
+                    ? "its own offsets were at least as new as Tidemark's"
+                    : "resumed from Tidemark's offsets";
+        }
         return delayed -> {
             if (!facts.isEmpty()) {
                 context.notices.record(
@@ -62,6 +78,17 @@ final class Takeover {
         boolean isRestart =
                 previous.owner.equals(address) || (!wasMaster && evidence.lineage.store == context.store.id());
         return "event=" + (isRestart ? "restart" : "promotion") + " from=" + previous.owner + " to=" + address + " ";
+    }
+
+    /** Whether this broker's table or log shows that the previous master outlived its last write. */
+    private boolean isStale(Evidence evidence) {
+        if (previous == null) {
+            return false;
+        }
+        Version own = evidence.own.version;
+        boolean isLastMastersTable = evidence.lineage.indexOf(own.branch) == 0;
+        return (isLastMastersTable && own.mark - evidence.lineage.markOn(own.branch) >= STALE_MILLIS)
+                || (standby != null && standby.unsentMillis(previous) >= STALE_MILLIS);
     }
 
     private static String reason(Notice objection) {

@@ -147,6 +147,7 @@ public final class SlaveTerm implements Term {
     @Override
     public long step() {
         takeCommits();
+        standby.sampleLog();
         if (context.nanos() - checkedNanos >= POLL_NANOS) {
             checkedNanos = context.nanos();
             copies.check();

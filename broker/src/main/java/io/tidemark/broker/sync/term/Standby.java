@@ -51,6 +51,15 @@ public final class Standby {
     private final Map<String, Long> marksAtCommit = new HashMap<>();
 
     private @Nullable Claim newestClaim;
+    private long newestNanos;
+
+    /** The log's end and the time at the last {@link #sampleLog}. */
+    private long sampledEnd;
+
+    private long sampledNanos;
+
+    /** A time after which the log has still grown, so its master was alive. */
+    private long grewNanos;
 
     /** The newest change's token at the slave's last copy; empty once a state is known to be later than that copy. */
     private OptionalLong tokenAtCopy = OptionalLong.empty();
@@ -73,6 +82,8 @@ public final class Standby {
 
     public Standby(Context context) {
         this.context = context;
+        this.sampledNanos = context.nanos();
+        this.grewNanos = sampledNanos;
     }
 
     /**
@@ -85,6 +96,7 @@ public final class Standby {
             return;
         }
         newestClaim = next.claim;
+        newestNanos = context.nanos();
         Change change = new Change(next, isWhole, context.nanos());
         // The oldest change stays as it is, so that the log reaches it at some time.
         if (waiting.size() >= WAITING_MAX || (waiting.size() > 1 && waitingRows >= WAITING_ROWS_MAX)) {
@@ -110,6 +122,25 @@ public final class Standby {
     /** Returns the claim of the newest change, proven or not; null before the first. */
     public synchronized @Nullable Claim newestClaim() {
         return newestClaim;
+    }
+
+    /** Notes whether the log has grown since the last call. */
+    public synchronized void sampleLog() {
+        long end = context.log.end();
+        if (end > sampledEnd) {
+            grewNanos = sampledNanos;
+        }
+        sampledEnd = end;
+        sampledNanos = context.nanos();
+    }
+
+    /** Returns for how long, at least, the claim's holder went on replicating after its last write to Tidemark. May be negative. */
+    public synchronized long unsentMillis(Claim last) {
+        if (newestClaim == null || newestClaim.token != last.token) {
+            return 0;
+        }
+        // Marks are times on the holder's clock. It may have written after this slave lost Tidemark.
+        return TimeUnit.NANOSECONDS.toMillis(grewNanos - newestNanos) - (last.mark - newestClaim.mark);
     }
 
     /** Returns for how long a change has waited for the log. */

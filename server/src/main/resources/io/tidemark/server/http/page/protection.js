@@ -12,6 +12,7 @@ const VERDICTS = new Map([
 const OUTCOMES = new Map([
     ["protected", {text: "Protected", sign: "well"}],
     ["kept", {text: "Kept its own offsets", sign: "warning"}],
+    ["stale", {text: "Tidemark was behind", sign: "warning"}],
     ["late", {text: "Loaded late", sign: "warning"}],
     ["observed", {text: "Observed", sign: "still"}],
 ]);
