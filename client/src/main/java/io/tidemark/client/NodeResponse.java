@@ -331,7 +331,7 @@ final class NodeResponse {
                         request.needsNewNode()
                                 ? from
                                         + " runs an older release of Tidemark that lacks this feature; upgrade all nodes, then run"
-                                        + " 'tidemark cluster upgrade --execute'"
+                                        + " 'tidemark cluster upgrade --execute' if the new release has a higher format level"
                                 : told);
             case NOT_FOUND, STALE_NOT_FOUND, NO_TOPIC, NOT_ONLINE, REFUSED, INTERNAL -> new RefusedException(told);
         };
