@@ -77,7 +77,9 @@ final class PublishedSnapshot {
         Files.createDirectory(temporary);
         try {
             if (!published.copyIfUnchanged(copy)) {
-                LOG.info("file={} has changed or is missing; replaying the log from the last snapshot", published.path());
+                LOG.info(
+                        "file={} has changed or is missing; replaying the log from the last snapshot",
+                        published.path());
                 return;
             }
             SnapshotMeta meta =
