@@ -11,6 +11,9 @@ class SimulatedHistoriesTest {
 
     private static final int HISTORIES = 3_000;
 
+    /** A history without a completed query has no verdict, and a much shorter one can lack it by chance. */
+    private static final int SHORTEST = 100;
+
     @Test
     void allCheckersAgreeWithALinearizableStore() {
         long seed = TestSeed.next(SimulatedHistoriesTest.class);
@@ -20,7 +23,7 @@ class SimulatedHistoriesTest {
             int clients = 1 + random.nextInt(8);
             int keys = oneWriter ? clients * (1 + random.nextInt(3)) : 1 + random.nextInt(8);
             History history = SimulatedStore.play(
-                    new SimulatedStore.Load(clients, keys, 20 + random.nextInt(300), oneWriter), random);
+                    new SimulatedStore.Load(clients, keys, SHORTEST + random.nextInt(220), oneWriter), random);
             requireValid(new RevisionOrderChecker(1), history, seed + i);
             requireValid(new ZoneChecker(1), history, seed + i);
             if (oneWriter) {
