@@ -157,7 +157,7 @@ final class MasterCopies {
     synchronized void relate() {
         synchronized (standby) {
             StoredState state = standby.state();
-            if (closed || state == null || !standby.witness.sawMaster() || context.nanos() - nextRelationNanos < 0) {
+            if (closed || state == null || context.nanos() - nextRelationNanos < 0 || !mayRelate()) {
                 return;
             }
             nextRelationNanos =
@@ -172,13 +172,26 @@ final class MasterCopies {
             Comparison comparison = new Comparison(evidence, standby.witness);
             state.compare(comparison, TableCopy.of(context.offsets), (row, queueId, offset) -> false, row -> false);
             check();
-            if (standby.witness.sawMaster()
+            if (mayRelate()
                     && context.mark.replace(evidence.own, comparison.relatedState(evidence.own.store))
                     && !evidence.isTrusted()) {
                 unconfirmedNanos = null;
                 vouch();
             }
         }
+    }
+
+    /** Only a master's write shows that the standby state is current. A table that has never had an offset precedes any state. */
+    private boolean mayRelate() {
+        return standby.witness.sawMaster() || isBlank();
+    }
+
+    boolean isBlank() {
+        if (context.hasOffsets()) {
+            return false;
+        }
+        TableState own = context.mark.read();
+        return own.isLost() && !own.isChangedOnSlave() && own.store == context.store.id();
     }
 
     private boolean isRelated(TableState own, Lineage lineage) {

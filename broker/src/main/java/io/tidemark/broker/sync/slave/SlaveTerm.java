@@ -148,6 +148,10 @@ public final class SlaveTerm implements Term {
     public long step() {
         takeCommits();
         standby.sampleLog();
+        if (copies.isBlank()) {
+            // The log can prove a state at any time, and the first commit must find the table related to it.
+            copies.relate();
+        }
         if (context.nanos() - checkedNanos >= POLL_NANOS) {
             checkedNanos = context.nanos();
             copies.check();
