@@ -85,9 +85,9 @@ final class AttachWait {
             over = true;
             master.advanceMark();
             if (!master.awaitsOnlyClaim()) {
-                context.logger.warn(
-                        "offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving the broker's"
-                                + " own offsets meanwhile. " + master.status().cause);
+                String served = master.hasPreloaded() ? "an earlier state of them" : "the broker's own offsets";
+                context.logger.warn("offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving "
+                        + served + " meanwhile. " + master.status().cause);
             }
         }
     }

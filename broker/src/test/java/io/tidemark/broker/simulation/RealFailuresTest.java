@@ -176,6 +176,14 @@ class RealFailuresTest {
     }
 
     @Test
+    void aNewSlaveGetsACommitBeforeItHasSeenItsMasterWrite() {
+        consumeOn(CONTROLLER.withoutCopies());
+        play(STOP.on(SLAVE), USE_EMPTY_STORE.on(SLAVE), WAIT, START.on(SLAVE), PASS.with(1));
+        play(CRASHES, CONSUME.with(15), ELECTION);
+        assertResumesQuietlyAt(85);
+    }
+
+    @Test
     void aSlavePausesForThreeSeconds() {
         consumeOn(CONTROLLER);
         play(PAUSE.on(SLAVE), PRODUCE.with(5), CONSUME.with(20), PASS.with(30), RESUME.on(SLAVE));
@@ -244,6 +252,18 @@ class RealFailuresTest {
         assertThat(trace).noneMatch(line -> line.contains("WARN"));
         play(WAIT);
         assertThat(trace).anyMatch(line -> line.contains("WARN tidemarkState=DETACHED"));
+    }
+
+    @Test
+    void aTimedOutLoadSaysThatTheStandbyStateIsServed() {
+        List<String> trace = new ArrayList<>();
+        simulation = new Simulation(CONTROLLER, trace);
+        play(PRODUCE.with(100), WAIT, CONSUME.with(20), SEND, Event.Kind.TIDEMARK_FROZEN.with(0), ELECTION, WAIT);
+        assertThat(trace)
+                .filteredOn(line -> line.contains("offsets were not loaded"))
+                .singleElement()
+                .asString()
+                .contains("serving an earlier state of them");
     }
 
     @Test

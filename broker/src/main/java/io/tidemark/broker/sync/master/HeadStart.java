@@ -37,7 +37,7 @@ final class HeadStart {
     private boolean late;
 
     /** The claim of the state that the table has taken. */
-    private @Nullable Claim taken;
+    private volatile @Nullable Claim taken;
 
     HeadStart(
             Context context,
@@ -60,6 +60,10 @@ final class HeadStart {
 
     boolean isComplete() {
         return complete;
+    }
+
+    boolean hasTaken() {
+        return taken != null;
     }
 
     /** Reports that Tidemark has neither a claim nor a position of this broker. */
@@ -98,9 +102,10 @@ final class HeadStart {
             return;
         }
         Claim claim = evidence.claim;
-        if (taken != null
-                && taken.token == claim.token
-                && taken.sequence == claim.sequence
+        Claim last = taken;
+        if (last != null
+                && last.token == claim.token
+                && last.sequence == claim.sequence
                 && tidemark.watch(0, 0).rows.isEmpty()) {
             complete = true;
             return;

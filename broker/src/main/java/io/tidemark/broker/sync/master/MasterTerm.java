@@ -194,6 +194,11 @@ public final class MasterTerm implements Term {
         return headStart.isComplete();
     }
 
+    /** Whether the table has taken its standby state, or another state from before the merge. Thread-safe. */
+    public boolean hasPreloaded() {
+        return headStart.hasTaken();
+    }
+
     /** Reports that a consumer gets an offset. Thread-safe. */
     public void serving() {
         headStart.serving();
