@@ -98,6 +98,16 @@ class RealFailuresTest {
     }
 
     @Test
+    void aMasterCrashesBetweenApplyingAResetAndConfirmingIt() {
+        consumeOn(CONTROLLER.withoutCopies());
+        play(ELECTION, WAIT, ELECTION, WAIT, CRASHES, STOP.on(SLAVE), RESET_IN_TIDEMARK.with(40));
+        // Tidemark serves the claim and the load, but not the first write.
+        play(TIDEMARK_DOWN.with(6), STARTS, SEND, CRASHES, TIDEMARK_UP.with(0));
+        play(STARTS, SEND, CRASHES, START.on(SLAVE), ELECTION);
+        assertResumesAt(50);
+    }
+
+    @Test
     void aMasterThatRanAloneSkipsNoMessageForItsSlavesCommit() {
         consumeOn(PLAIN_SLAVE);
         // Only the slave keeps these ten messages, and the group reads them there.

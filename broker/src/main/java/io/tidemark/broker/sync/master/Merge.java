@@ -71,6 +71,8 @@ public final class Merge {
         names.addAll(stored.rows.keySet());
         names.addAll(stored.unseen.keySet());
         names.forEach(this::mergeRow);
+        // Tidemark's stamps account for a reset only once a master has confirmed it.
+        stored.outdated.forEach((name, change) -> renewIf(Rows.isReset(change), name));
         served.prune();
         if (evidence.table != Decision.Table.OLDER && evidence.table != Decision.Table.EQUAL) {
             // After a restore, a new change can have a revision that the table has seen.
