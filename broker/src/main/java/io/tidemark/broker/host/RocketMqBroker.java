@@ -35,6 +35,9 @@ final class RocketMqBroker implements Broker {
     /** The role according to DLedger, or null without DLedger. */
     private final @Nullable Supplier<Role> dledger;
 
+    /** Null for an observer, which leaves the broker as it is. */
+    private final @Nullable PopCommitter popCommitter;
+
     private volatile boolean hasLocalPopRecords;
     private boolean hasStarted;
 
@@ -60,6 +63,7 @@ final class RocketMqBroker implements Broker {
         this.usesPopStore =
                 ReflectiveAccess.optionalMethod(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable");
         this.running = (AtomicBoolean) ReflectiveAccess.field(controller.getPullRequestHoldService(), "started");
+        this.popCommitter = mode == Mode.OBSERVE ? null : new PopCommitter(controller);
         Object member = log.dledgerState();
         this.dledger = member == null ? null : dledgerRole(member);
         this.endAtStart = dledger == null ? log.end() : -1;
@@ -76,6 +80,14 @@ final class RocketMqBroker implements Broker {
 
     @Override
     public Role role() {
+        Role role = readRole();
+        if (popCommitter != null) {
+            popCommitter.follow(role);
+        }
+        return role;
+    }
+
+    private Role readRole() {
         if (!running.get()) {
             return hasStarted ? Role.STOPPED : Role.STARTING;
         }

@@ -19,8 +19,11 @@ import io.tidemark.scenarios.safety.Received;
 import io.tidemark.scenarios.safety.Trial;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.rocketmq.common.message.MessageExt;
 
 /** The master's role moves to the slave and back. A 5.5.0 slave gets no copies of its master's offsets. */
 final class FailBacks {
@@ -36,6 +39,8 @@ final class FailBacks {
         return List.of(
                 new ElectionScenario(
                         "idle-elections", "two elections with no message between them", NONE, V5_3, FailBacks::idle),
+                new ElectionScenario(
+                        "first-pop", "a POP request directly follows an election", NONE, V5_3, FailBacks::firstPop),
                 new ElectionScenario(
                         "observer-fail-back",
                         "an observing broker with old offsets is master for 80 s, while two groups are idle",
@@ -78,6 +83,26 @@ final class FailBacks {
                                 .pop(side.topic(), OTHER_GROUP, Duration.ofMinutes(1))
                                 .isEmpty());
         return received;
+    }
+
+    private static Received firstPop(Trial trial, ElectedPair pair) throws Exception {
+        String topic = trial.side().topic();
+        pair.second().set("timerWheelEnable", true);
+        pair.begin(LATE);
+        pair.slave().admin().createGroup(OTHER_GROUP);
+        Broker master = pair.elect();
+        // RocketMQ gives a POP no messages once it has waited for half a second, so a client asks again.
+        List<MessageExt> messages = new ArrayList<>();
+        master.process()
+                .await(
+                        "a POP gets messages",
+                        () -> messages.addAll(master.admin().pop(topic, OTHER_GROUP, Duration.ofMinutes(5))));
+        Map<Integer, Long> popped = messages.stream()
+                .collect(Collectors.toMap(MessageExt::getQueueId, message -> message.getQueueOffset() + 1, Math::max));
+        trial.check(
+                "the group's offsets pass the messages of its first POP",
+                () -> trial.tidemark().awaitOffsetsAtLeast(master, topic, OTHER_GROUP, popped));
+        return trial.finish(master);
     }
 
     private static Received observer(Trial trial, ElectedPair pair) throws Exception {
