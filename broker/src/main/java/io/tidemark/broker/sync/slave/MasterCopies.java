@@ -139,9 +139,11 @@ final class MasterCopies {
         return mark - TimeUnit.NANOSECONDS.toMillis(context.nanos());
     }
 
-    /** Reports a new mark in Tidemark. */
-    synchronized void marked(long mark) {
-        markLead = OptionalLong.of(Math.max(markLead.orElse(Long.MIN_VALUE), lead(mark)));
+    /** Reports a new mark in Tidemark. After a gap in the polls, it can be the old mark of a plug-in that has stopped. */
+    synchronized void marked(long mark, long previousPollNanos) {
+        if (context.nanos() - previousPollNanos < RECENT_NANOS) {
+            markLead = OptionalLong.of(Math.max(markLead.orElse(Long.MIN_VALUE), lead(mark)));
+        }
     }
 
     /** Checks for a last copy, and leaves the table to the next term. */

@@ -219,7 +219,7 @@ public final class SlaveTerm implements Term {
             copies.polled(written && current.mark > before.mark, polledNanos);
         }
         if (before != null && current.mark > before.mark) {
-            copies.marked(current.mark);
+            copies.marked(current.mark, polledNanos);
         }
         claim = current;
         polledNanos = startNanos;
