@@ -119,6 +119,15 @@ class RealFailuresTest {
     }
 
     @Test
+    void aMasterThatCrashedBeforeItsFirstWriteSkipsNoMessageForItsSlavesCommit() {
+        consumeOn(PLAIN_SLAVE);
+        play(PRODUCE.with(10), SEND, POWER_CUT.on(MASTER), CONSUME.with(0), WAIT);
+        // The stalled slave holds the first write back, which would have corrected the slave's commit.
+        play(SET_LINK.with(1), STARTS, PRODUCE.with(10), SEND, CRASHES, STARTS);
+        assertResumesAt(100);
+    }
+
+    @Test
     void aLiveMasterIsDeposed() {
         consumeOn(CONTROLLER);
         play(DEPOSE.on(MASTER), PRODUCE.with(5), CONSUME.with(0), WAIT, ELECTION);

@@ -140,7 +140,7 @@ public final class StoreRecord {
         ranUnmerged = files.record().contains(UNMERGED) || !files.recordFollowsLastStart();
     }
 
-    /** Whether the broker may have been master since its last merge, so that its log's tail may differ from its slaves'. */
+    /** Whether the broker may have been master since it last published a merge, so that its log's tail may differ from its slaves'. */
     public boolean ranUnmerged() {
         return ranUnmerged;
     }
@@ -148,6 +148,11 @@ public final class StoreRecord {
     /** Reports that the broker is master, and has not merged yet. Does not wait for the disk. */
     public void setUnmerged() {
         ranUnmerged = true;
+    }
+
+    /** Reports that Tidemark has the result of the merge, and a checkpoint of this master's log. */
+    public void setMerged() {
+        ranUnmerged = false;
     }
 
     /** Whether the files have changed since this broker last saved them with the plug-in. */
@@ -210,7 +215,6 @@ public final class StoreRecord {
     /** Records that a master that has merged has saved a table with this mark, or will do so as it stops. */
     public synchronized void recordSave(long mark) {
         savesAtStart = Long.MAX_VALUE;
-        ranUnmerged = false;
         savedMark = files.hasOffsetFile() ? 0 : mark;
         try {
             write(saves + 1);

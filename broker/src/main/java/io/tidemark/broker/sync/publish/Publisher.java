@@ -429,6 +429,7 @@ public final class Publisher {
         if (durableMark == 0) {
             context.mark.setLost(false);
             context.store.trustDelays();
+            context.store.setMerged();
         }
         durableMark = current.mark;
         skipped.respond(current.waiters);
