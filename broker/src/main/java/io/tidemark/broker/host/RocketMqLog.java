@@ -106,6 +106,11 @@ final class RocketMqLog implements MessageLog {
     }
 
     @Override
+    public boolean growsInElections() {
+        return config.isEnableDLegerCommitLog();
+    }
+
+    @Override
     public boolean hasReplica() {
         return isWrittenByOthers() || (slaves.get() > 0 && end() - slavePosition.get() < SLAVE_LAG_BYTES_MAX);
     }

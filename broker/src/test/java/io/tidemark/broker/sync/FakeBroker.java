@@ -31,6 +31,7 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
     /** The log position after which this broker's log has other messages than the first broker's. */
     volatile long divergesAfter = Long.MAX_VALUE;
 
+    volatile boolean growsInElections;
     volatile boolean hasReplica;
     volatile long replicatedEnd;
     volatile String cluster = "east";
@@ -243,6 +244,11 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
     @Override
     public long writtenEnd() {
         return end;
+    }
+
+    @Override
+    public boolean growsInElections() {
+        return growsInElections;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.tidemark.broker.sync.slave.SlaveTerm;
 import io.tidemark.broker.sync.term.Standby;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +93,19 @@ class StandbyTest extends TermFixture {
 
         assertThat(slave.promote(2).query()).isEqualTo(500);
         assertThat(tidemark.notices).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLateMessageShowsADetachedMasterUnlessTheElectionCanHaveCommittedIt(boolean isDledger) {
+        slave.broker.growsInElections = isDledger;
+        publish(ROW, 500);
+        slave.run(10);
+        slave.broker.append();
+        Standby standby = ((SlaveTerm) slave.run(1).term).standby();
+
+        assertThat(standby.unsentMillis(Objects.requireNonNull(standby.newestClaim())) > 5_000)
+                .isEqualTo(!isDledger);
     }
 
     @Test

@@ -11,6 +11,11 @@ public interface MessageLog {
     /** Returns the log position after the last accepted message, which may still be in the memory of this process. */
     long writtenEnd();
 
+    /** Whether an election can move a slave's {@link #end}, as it does when it commits the last entries of a DLedger log. */
+    default boolean growsInElections() {
+        return false;
+    }
+
     /** Whether a replica follows the log at the moment. */
     boolean hasReplica();
 

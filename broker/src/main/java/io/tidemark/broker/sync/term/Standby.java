@@ -127,7 +127,7 @@ public final class Standby {
     /** Notes whether the log has grown since the last call. */
     public synchronized void sampleLog() {
         long end = context.log.end();
-        if (end > sampledEnd) {
+        if (end > sampledEnd && !context.log.growsInElections()) {
             grewNanos = sampledNanos;
         }
         sampledEnd = end;
