@@ -460,6 +460,11 @@ public final class Replicator {
         }
     }
 
+    /** Whether the role has changed since the last {@link #step} began, so that the pause after that step is void. */
+    boolean hasEndedTerm() {
+        return !ended.isEmpty();
+    }
+
     /** Keeps a slave's standby up to date, and may wait for Tidemark. Returns the next pause in milliseconds. */
     public long follow() {
         Term current = term;

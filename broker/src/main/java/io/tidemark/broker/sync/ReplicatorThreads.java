@@ -50,7 +50,13 @@ public final class ReplicatorThreads implements AutoCloseable {
     }
 
     private void runTimer() {
-        repeat(replicator::tick);
+        repeat(() -> {
+            long pauseMillis = replicator.tick();
+            if (replicator.hasEndedTerm()) {
+                LockSupport.unpark(sync);
+            }
+            return pauseMillis;
+        });
         LockSupport.unpark(sync);
     }
 
