@@ -81,13 +81,17 @@ final class AdminSession {
     static AdminSession of(Channel channel) {
         Attribute<AdminSession> attribute = channel.attr(KEY);
         if (attribute.get() == null) {
-            SocketAddress remote = channel.remoteAddress();
-            String address = remote instanceof InetSocketAddress && !((InetSocketAddress) remote).isUnresolved()
-                    ? ((InetSocketAddress) remote).getAddress().getHostAddress()
-                    : "unknown";
-            attribute.compareAndSet(null, new AdminSession(address, System::nanoTime));
+            attribute.compareAndSet(null, new AdminSession(hostOf(channel), System::nanoTime));
         }
         return attribute.get();
+    }
+
+    /** Returns the client's IP address. */
+    static String hostOf(Channel channel) {
+        SocketAddress remote = channel.remoteAddress();
+        return remote instanceof InetSocketAddress && !((InetSocketAddress) remote).isUnresolved()
+                ? ((InetSocketAddress) remote).getAddress().getHostAddress()
+                : "unknown";
     }
 
     void prepare() {

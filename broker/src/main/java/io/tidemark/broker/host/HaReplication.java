@@ -49,6 +49,30 @@ final class HaReplication implements Replication {
         return peers;
     }
 
+    /**
+     * Returns the highest log position that a connected slave has acknowledged, or -1.
+     *
+     * @param startMax leaves out the slaves whose logs were longer than this when they connected
+     */
+    long acknowledgedEnd(long startMax) {
+        long end = -1;
+        for (Object connection : connections()) {
+            long start = (Long) ReflectiveAccess.field(connection, "slaveRequestOffset");
+            long acknowledged = (Long) ReflectiveAccess.field(connection, "slaveAckOffset");
+            if (start >= 0 && start <= startMax && acknowledged < IMPLAUSIBLE_OFFSET) {
+                end = Math.max(end, acknowledged);
+            }
+        }
+        return end;
+    }
+
+    /** Returns the log position at which the newest epoch begins, or null without one. Needs a controller. */
+    @Nullable
+    Long epochStart() {
+        List<?> epochs = (List<?>) ReflectiveAccess.get(service, "getEpochEntries");
+        return epochs.isEmpty() ? null : (Long) ReflectiveAccess.get(epochs.get(epochs.size() - 1), "getStartOffset");
+    }
+
     private Object[] connections() {
         List<?> connections = (List<?>) ReflectiveAccess.field(service, "connectionList");
         synchronized (connections) {

@@ -133,13 +133,16 @@ public final class Installation {
                         logger::warn),
                 new TidemarkConnection(settings, brokerName, guard),
                 logger);
-        LagTracker lag = new LagTracker(
-                broker.offsets()::rows,
-                new RocketMqQueues(controller, broker.log(), heartbeats),
-                System::nanoTime,
-                System::currentTimeMillis);
-        resets.onRedirect(lag::reset);
+        RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats);
+        LagTracker lag = new LagTracker(broker.offsets()::rows, queues, System::nanoTime, System::currentTimeMillis);
+        SurvivorHooks survivors = new SurvivorHooks(
+                controller, replicator, new RocketMqSurvivorHost(controller, broker.log(), queues), logger);
+        resets.onRedirect((row, offsets) -> {
+            lag.reset(row, offsets);
+            survivors.reset(row, offsets);
+        });
         new RequestHooks(controller, replicator, lag, heartbeats, broker.offsets(), resets, logger).install();
+        survivors.install();
         ReplicatorThreads threads = new ReplicatorThreads(replicator, logger);
         threads.start();
         new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)

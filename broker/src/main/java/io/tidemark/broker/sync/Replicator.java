@@ -264,6 +264,11 @@ public final class Replicator {
         context.logger.error("internal error", cause);
     }
 
+    /** Logs an event, and schedules it for Tidemark's history. */
+    public void record(String kind, String text) {
+        context.notices.record(kind, text);
+    }
+
     /** Returns the plug-in's state as names and values. */
     public Map<String, String> statusFields() {
         Map<String, String> fields = loggedFields();

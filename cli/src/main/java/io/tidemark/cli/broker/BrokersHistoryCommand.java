@@ -28,9 +28,9 @@ import picocli.CommandLine.Parameters;
         name = "history",
         description = {
             "Shows a broker's claims, takeovers and notices, newest first.",
-            "The reason begins with the event: claim, forget, takeover, observed, or the kind of a notice."
+            "The reason begins with the event: claim, forget, takeover, observed, survivors, or the kind of a notice."
                     + " A takeover says from where to where the master moved, and how many repeats were avoided"
-                    + " or why the broker kept its own offsets."
+                    + " or why the broker kept its own offsets. Its survivors count the skips that were avoided since."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark brokers history broker-a")

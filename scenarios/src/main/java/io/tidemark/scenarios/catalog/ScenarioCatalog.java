@@ -9,6 +9,7 @@ import io.tidemark.scenarios.replicated.ReplicatedScenarios;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.safety.DelayLevels;
 import io.tidemark.scenarios.safety.SafetyScenarios;
+import io.tidemark.scenarios.survivor.SurvivorScenarios;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.verdict.VerdictScenarios;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public final class ScenarioCatalog {
         all.addAll(ReplicatedScenarios.all());
         all.addAll(SafetyScenarios.all());
         all.addAll(FailureScenarios.all());
+        all.addAll(SurvivorScenarios.all());
         all.addAll(VerdictScenarios.all());
         all.addAll(delayed());
         all.add(new Observe());

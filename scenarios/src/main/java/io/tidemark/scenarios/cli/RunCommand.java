@@ -10,6 +10,7 @@ import io.tidemark.scenarios.run.Runner.Result;
 import io.tidemark.scenarios.run.Runner.Verdict;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.safety.SafetyScenarios;
+import io.tidemark.scenarios.survivor.SurvivorScenarios;
 import io.tidemark.scenarios.verdict.VerdictScenarios;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,6 +44,7 @@ final class RunCommand implements Callable<Integer> {
             description =
                     "Scenario names from 'list'; 'safety' for those that show that the plug-in is never worse than stock; "
                             + "'failures' for power cuts, partitions, pauses and fail-backs; "
+                            + "'survivors' for consumers that outlive their master; "
                             + "'verdicts' for those that test 'tidemark brokers check'; "
                             + "'delayed' for those with delayed, retried, timer and transactional messages; or 'all'.")
     private List<String> names = new ArrayList<>();
@@ -98,6 +100,7 @@ final class RunCommand implements Callable<Integer> {
                 case "all" -> ScenarioCatalog.all();
                 case "safety" -> SafetyScenarios.all();
                 case "failures" -> FailureScenarios.all();
+                case "survivors" -> SurvivorScenarios.all();
                 case "verdicts" -> VerdictScenarios.all();
                 case "delayed" -> ScenarioCatalog.delayed();
                 default ->

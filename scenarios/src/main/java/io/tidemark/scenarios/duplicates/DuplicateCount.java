@@ -91,7 +91,7 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
                 result += "; the consumer had read %d messages that the new master lacks".formatted(overrun);
             }
             if (side.hasPlugin()) {
-                side.stage().report().require(result, after.skipped() <= overrun);
+                side.stage().report().require(result, after.skipped() == 0);
             } else {
                 side.stage().report().note(result);
             }
@@ -101,7 +101,7 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
 
     /**
      * Counts the consumed messages that were never replicated. The new master gives their offsets to new messages, which a
-     * surviving push consumer skips, because it does not ask any broker where to resume.
+     * surviving push consumer skips on a stock broker.
      */
     private static int consumedButLost(Traffic traffic, Broker master) throws IOException {
         Set<Long> consumed = new HashSet<>(traffic.consumer().journal().consumed());

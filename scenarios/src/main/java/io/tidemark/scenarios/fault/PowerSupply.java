@@ -50,7 +50,7 @@ public final class PowerSupply {
     }
 
     /** Zeroes a log, whose files are named by their first position. Returns the distance to the last byte that changed. */
-    static long zeroFrom(Path log, long position) throws IOException {
+    public static long zeroFrom(Path log, long position) throws IOException {
         long end = position;
         if (Files.isDirectory(log)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(log)) {

@@ -83,6 +83,11 @@ final class VerdictMeters {
                             .description("Messages that the broker's takeovers would have repeated without Tidemark")
                             .tags("broker", broker),
                     totals.avoided()));
+            current.add(raise(
+                    Counter.builder("tidemark.broker.skips.avoided")
+                            .description("Messages that consumers would have skipped after the broker's takeovers")
+                            .tags("broker", broker),
+                    totals.skipsAvoided()));
         });
         counters.stream().filter(counter -> !current.contains(counter)).forEach(registry::remove);
         counters = current;

@@ -86,7 +86,7 @@ public final class BrokerMembers {
                 nodes,
                 TAKEOVERS,
                 (broker, body) ->
-                        Takeover.parse(new String(body, UTF_8)).ifPresent(takeover -> count(broker, takeover)));
+                        Takeovers.in(new String(body, UTF_8)).ifPresent(added -> count(broker, added)));
         peers = nodes;
     }
 
@@ -108,8 +108,8 @@ public final class BrokerMembers {
 
     /** Counts a note that the history has recorded, if it is about a takeover. */
     public void noted(String broker, String text) {
-        Takeover.parse(text).ifPresent(takeover -> {
-            count(broker, takeover);
+        Takeovers.in(text).ifPresent(added -> {
+            count(broker, added);
             relay(TAKEOVERS, broker, text.getBytes(UTF_8));
         });
     }
@@ -179,9 +179,9 @@ public final class BrokerMembers {
         }
     }
 
-    private synchronized void count(String broker, Takeover takeover) {
+    private synchronized void count(String broker, Takeovers added) {
         expire();
-        takeovers.put(broker, takeovers.getOrDefault(broker, Takeovers.NONE).plus(takeover));
+        takeovers.put(broker, takeovers.getOrDefault(broker, Takeovers.NONE).plus(added));
     }
 
     /** Releases the brokers that have neither a claim nor a reporting member. */

@@ -73,6 +73,8 @@ class PageBrokersTest extends PageInBrowser {
                 verdicts(verdict("a", "PROTECTED", "")),
                 HISTORY,
                 brokerHistory(
+                        "survivors: saved 20 messages (master=h2:1 skips=20 mode=full)",
+                        "survivors: saved 5 messages (master=h2:1 skips=5 mode=full)",
                         "takeover: Resumed (all). (event=promotion from=h1:1 to=h2:1 avoided=1609 outcome=protected)",
                         "claim: by h9:1",
                         "takeover: <b>Another log.</b> (event=restart from=h1:1 to=h1:1 avoided=0 outcome=kept)",
@@ -83,7 +85,7 @@ class PageBrokersTest extends PageInBrowser {
         browser.awaitText("#takeovers tbody", "Promotion");
         assertThat(browser.text("#takeovers tbody"))
                 .containsSubsequence(
-                        "h1:1\th2:1\t1,609\tProtected",
+                        "h1:1\th2:1\t1,609\t25\tProtected",
                         "Resumed (all).",
                         "Restart",
                         "Kept its own offsets",

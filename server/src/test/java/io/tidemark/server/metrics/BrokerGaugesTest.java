@@ -36,12 +36,14 @@ class BrokerGaugesTest {
         BrokerMembers members = new BrokerMembers(store::claims, new BrokerNames("broker-a"));
         metrics.watchVerdicts(members);
         members.noted("broker-b", "resumed (event=promotion from=m:1 to=s:1 avoided=40 outcome=protected)");
+        members.noted("broker-b", "saved 25 messages (master=s:1 skips=25 mode=full)");
         for (int scrape = 0; scrape < 2; scrape++) {
             assertThat(metrics.scrape().lines())
                     .contains(
                             "tidemark_broker_protected{broker=\"broker-b\"} 0.0",
                             "tidemark_broker_takeovers_total{broker=\"broker-b\",outcome=\"protected\"} 1.0",
                             "tidemark_broker_takeovers_total{broker=\"broker-b\",outcome=\"kept\"} 0.0",
+                            "tidemark_broker_skips_avoided_total{broker=\"broker-b\"} 25.0",
                             "tidemark_broker_repeats_avoided_total{broker=\"broker-b\"} 40.0");
         }
 

@@ -165,7 +165,9 @@ class BrokerMembersTest {
         first.noted("", "resumed (event=promotion from=m:1 to=s:1 avoided=40 outcome=protected delayed=0)");
         first.noted("", "would have (event=restart from=m:1 to=m:1 avoided=9 outcome=observed)");
         first.noted("", "would have saved 7 (consumed=7)");
+        first.noted("", "saved 25 messages (master=s:1 skips=25 mode=full)");
+        first.noted("", "would have saved 3 messages (master=m:1 skips=3 mode=observe)");
         assertThat(second.takeovers())
-                .containsEntry("broker-a", new Takeovers(Map.of("protected", 1L, "observed", 1L), 40));
+                .containsEntry("broker-a", new Takeovers(Map.of("protected", 1L, "observed", 1L), 40, 25));
     }
 }

@@ -5,11 +5,11 @@ import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.AbstractMap;
-import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -29,8 +29,8 @@ public final class Notices {
     /** The texts that Tidemark does not have yet, oldest first. */
     private final Map<Notice, String> unsent = new LinkedHashMap<>();
 
-    /** The kinds and texts of the records that Tidemark's history does not have yet. Only for the thread {@code tidemark-sync}. */
-    private final Deque<Map.Entry<String, String>> unsentRecords = new ArrayDeque<>();
+    /** The kinds and texts of the records that Tidemark's history does not have yet. */
+    private final Deque<Map.Entry<String, String>> unsentRecords = new ConcurrentLinkedDeque<>();
 
     private volatile String latest = "none";
 

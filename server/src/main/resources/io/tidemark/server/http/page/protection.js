@@ -20,6 +20,9 @@ const OUTCOMES = new Map([
 /** The reason of a takeover's event: its kind, a sentence, and facts as key=value. Older plug-ins send no facts. */
 const TAKEOVER = /^(takeover|observed): (.*?)(?: \((event=[^()]*)\))?$/s;
 
+/** The reason of an event that counts the skips which the takeover before it has avoided since. */
+const SURVIVORS = /^survivors: .* \(master=(\S+) skips=(\d+) mode=full[ )]/s;
+
 /** Returns the text, sign and urgency of a broker's or member's verdict. A broker that only observes is no alarm. */
 export function verdictOf({verdict}, observing) {
     const shown = VERDICTS.get(verdict) ?? VERDICTS.get("UNKNOWN");
@@ -39,18 +42,30 @@ export function factsOf({remedy, judgedBy, repeatsWithout, repeatsWith, skippedG
 
 /** Returns the table rows of the promotions and restarts in a response of /api/v1/brokers/history/NAME. */
 export function takeoverRows({events, timeMillis}) {
-    return events.filter(({reason}) => TAKEOVER.test(reason)).map((event) => {
+    // By master, the skips of the events so far. The newest event comes first.
+    const skips = new Map();
+    return events.flatMap((event) => {
+        const [, master, added] = SURVIVORS.exec(event.reason) ?? [];
+        if (master !== undefined) {
+            skips.set(master, (skips.get(master) ?? 0) + Number(added));
+        }
+        if (!TAKEOVER.test(event.reason)) {
+            return [];
+        }
         const [, kind, sentence, pairs = ""] = TAKEOVER.exec(event.reason);
         const facts = new Map(pairs.split(" ").map((pair) => pair.split("=")));
         const outcome = facts.get("outcome") ?? kind;
-        return [
+        const skipsAvoided = skips.get(facts.get("to"));
+        skips.delete(facts.get("to"));
+        return [[
             label(facts.get("event") ?? "takeover"),
             when(event.timeMillis, timeMillis),
             facts.get("from") || "–",
             facts.get("to") || "–",
             figure(Number(facts.get("avoided"))),
+            figure(skipsAvoided),
             {text: outcome, ...OUTCOMES.get(outcome), note: sentence},
-        ];
+        ]];
     });
 }
 

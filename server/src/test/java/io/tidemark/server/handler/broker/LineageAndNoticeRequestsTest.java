@@ -124,7 +124,7 @@ class LineageAndNoticeRequestsTest {
                 .startsWith("takeover: x")
                 .endsWith("..." + facts + ")");
         assertThat(served.listener.brokerMembers().takeovers())
-                .containsEntry("broker-b", new Takeovers(Map.of("kept", 1L), 40));
+                .containsEntry("broker-b", new Takeovers(Map.of("kept", 1L), 40, 0));
 
         succeeded(master.call(RequestCode.FORGET_BROKER, ExtFields.of(FieldName.BROKER_NAME, "broker-b"), new byte[0]));
         assertThat(served.store.lastAuthor())

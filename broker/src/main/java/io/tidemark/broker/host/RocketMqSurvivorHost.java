@@ -1,0 +1,100 @@
+package io.tidemark.broker.host;
+
+import io.tidemark.broker.lag.Queues;
+import io.tidemark.broker.survivor.HostBroker;
+import io.tidemark.broker.survivor.Position;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.store.config.BrokerRole;
+import org.jspecify.annotations.Nullable;
+
+/** The role, log and groups of a running broker, as far as they concern surviving consumers. */
+final class RocketMqSurvivorHost implements HostBroker {
+    private final BrokerController controller;
+    private final RocketMqLog log;
+    private final Queues queues;
+    private final boolean controllerMode;
+
+    /** Null without an HA service. */
+    private final @Nullable HaReplication slaves;
+
+    /** DLedger's consumers read only what the next leader has. */
+    private final boolean usesDledger;
+
+    RocketMqSurvivorHost(BrokerController controller, RocketMqLog log, Queues queues) {
+        this.controller = controller;
+        this.log = log;
+        this.queues = queues;
+        this.controllerMode = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
+        Object service = ReflectiveAccess.getIfPresent(log.store(), "getHaService");
+        this.slaves = service == null ? null : new HaReplication(service);
+        this.usesDledger = controller.getMessageStoreConfig().isEnableDLegerCommitLog();
+    }
+
+    /** Under a controller, the configured role means nothing until the store has an epoch. */
+    @Override
+    public boolean isMaster() {
+        return !usesDledger
+                && controller.getMessageStoreConfig().getBrokerRole() != BrokerRole.SLAVE
+                && (!controllerMode || log.store().getStateMachineVersion() != 0);
+    }
+
+    /** An elected master delivers delayed messages at once, so its log may have grown already. */
+    @Override
+    public long termStart() {
+        Long epochStart = controllerMode && slaves != null ? slaves.epochStart() : null;
+        return epochStart == null ? log.end() : epochStart;
+    }
+
+    @Override
+    public boolean isDispatched(long logPosition) {
+        return log.isDispatched(logPosition);
+    }
+
+    long queueStart(Position position) {
+        return log.start(position.topic, position.queueId);
+    }
+
+    @Override
+    public long queueEnd(Position position) {
+        return exists(position) ? log.queueEnd(position.topic, position.queueId) : 0;
+    }
+
+    @Override
+    public long clamp(Position position, long offset, long logPosition) {
+        return exists(position) ? log.resumeAt(position.topic, position.queueId, offset, logPosition) : offset;
+    }
+
+    /** The store would create any queue that it is asked about. */
+    private boolean exists(Position position) {
+        return position.queueId >= 0 && position.queueId < queues.readable(position.topic);
+    }
+
+    /**
+     * The members under a controller take turns, so they are taken to have the same {@code slaveReadEnable}. A fixed slave may have
+     * its own, and one of 4.9 serves pulls regardless.
+     */
+    @Override
+    public long slaveEnd(long startMax) {
+        boolean servesPulls = !controllerMode || controller.getBrokerConfig().isSlaveReadEnable();
+        return slaves == null || !servesPulls ? NONE : slaves.acknowledgedEnd(startMax);
+    }
+
+    @Override
+    public boolean hasOffset(Position position) {
+        return controller.getConsumerOffsetManager().queryOffset(position.group, position.topic, position.queueId) >= 0;
+    }
+
+    @Override
+    public boolean isBroadcasting(String group) {
+        ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
+        return consumers != null
+                && String.valueOf(ReflectiveAccess.getIfPresent(consumers, "getMessageModel"))
+                        .equals("BROADCASTING");
+    }
+
+    @Override
+    public boolean isLocked(Position position) {
+        return queues.lockHolder(position.topic, position.group, position.queueId) != null;
+    }
+}

@@ -1,0 +1,41 @@
+package io.tidemark.broker.survivor;
+
+/** What {@link Survivors} needs of its broker. A <i>log position</i> is a byte offset in the commit log. Thread-safe. */
+public interface HostBroker {
+    long NONE = -1;
+
+    /** Whether the broker is a master whose predecessor may have served messages that this log lacks. Called for each pull. */
+    boolean isMaster();
+
+    /** Returns the log position at which the broker became master. Called as soon as {@link #isMaster} is true. */
+    long termStart();
+
+    /** Whether the queues list every message before a log position. */
+    boolean isDispatched(long logPosition);
+
+    /** Returns the offset after a queue's last message. */
+    long queueEnd(Position position);
+
+    /**
+     * Returns the smaller of an offset and the end that its queue had at a log position. Returns the offset if that is unknown.
+     *
+     * @param logPosition {@link Long#MAX_VALUE} for the queue's current end
+     */
+    long clamp(Position position, long offset, long logPosition);
+
+    /**
+     * Returns the log position up to which a connected slave can serve pulls, or {@link #NONE}.
+     *
+     * @param startMax leaves out the slaves whose logs were longer than this when they connected
+     */
+    long slaveEnd(long startMax);
+
+    /** Whether the broker's table has an offset for the position. */
+    boolean hasOffset(Position position);
+
+    /** Whether each consumer of the group reads all messages. */
+    boolean isBroadcasting(String group);
+
+    /** Whether an orderly consumer has locked the queue. */
+    boolean isLocked(Position position);
+}

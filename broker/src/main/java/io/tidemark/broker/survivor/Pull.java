@@ -1,0 +1,20 @@
+package io.tidemark.broker.survivor;
+
+/** A pull request. Immutable. */
+public final class Pull {
+    public static final long NO_COMMIT = -1;
+
+    final long offset;
+
+    /** The offset that a push consumer commits with its pull, or {@link #NO_COMMIT}. */
+    final long commit;
+
+    /** Whether the application or tool names the offset of each pull, so that any offset may be a seek. */
+    final boolean isManual;
+
+    public Pull(long offset, long commit, boolean isManual) {
+        this.offset = offset;
+        this.commit = commit;
+        this.isManual = isManual;
+    }
+}

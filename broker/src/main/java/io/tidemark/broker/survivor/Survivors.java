@@ -1,0 +1,109 @@
+package io.tidemark.broker.survivor;
+
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the consumers that survive a failover from skipping messages. A consumer can read messages that the next master never gets.
+ * That master stores new messages under the same offsets, and the consumer would continue after them. Thread-safe, and never waits.
+ */
+public final class Survivors {
+    private final HostBroker broker;
+    private final SavedMessages saved;
+    private final LongSupplier nanoClock;
+
+    /** Null while the broker is no master. It outlasts a master's re-election, which shortens no log. */
+    private volatile @Nullable Watch watch;
+
+    /** Must be called before the broker accepts messages. */
+    public Survivors(HostBroker broker, SavedMessages saved, LongSupplier nanoClock) {
+        this.broker = broker;
+        this.saved = saved;
+        this.nanoClock = nanoClock;
+        this.watch = broker.isMaster() ? new Watch(broker, saved, nanoClock.getAsLong()) : null;
+    }
+
+    /** Follows the broker's role and its slaves. Must be called more often than either can change. */
+    public void tick() {
+        Watch current = watch();
+        if (current != null) {
+            current.tick(nanoClock.getAsLong());
+        }
+    }
+
+    /** Whether the master's requests need not be reported for the rest of its term. */
+    public boolean isIdle() {
+        Watch current = watch();
+        return current != null && current.isOver();
+    }
+
+    /** Returns what to do with a pull, or null to serve it as it is. */
+    public @Nullable Correction pull(Connection connection, Position position, Pull pull) {
+        Watch current = readyWatch();
+        if (current == null) {
+            if (pull.offset == broker.queueEnd(position)) {
+                connection.longPollNanos.put(position, nanoClock.getAsLong());
+            } else {
+                connection.longPollNanos.remove(position);
+            }
+            return null;
+        }
+        WatchedPosition watched = current.of(position);
+        Correction correction = watched == null ? null : watched.pull(connection, pull, nanoClock.getAsLong());
+        return saved.observes ? null : correction;
+    }
+
+    /** Returns the offset to store for a commit. */
+    public long commit(Connection connection, Position position, long offset, boolean isSynchronous) {
+        WatchedPosition watched = watched(position);
+        long stored =
+                watched == null ? offset : watched.commit(connection, offset, isSynchronous, nanoClock.getAsLong());
+        return saved.observes ? offset : stored;
+    }
+
+    /** Reports a request for a group's offset. */
+    public void queried(Connection connection, Position position) {
+        WatchedPosition watched = watched(position);
+        if (watched != null) {
+            watched.queried(connection);
+        }
+    }
+
+    /** Reports a reset, whether it was made at the broker or in Tidemark. */
+    public void reset(Position position) {
+        WatchedPosition watched = watched(position);
+        if (watched != null) {
+            watched.reset();
+        }
+    }
+
+    /** Returns where to report a connection's look-ups. */
+    public LookUps lookUps(Connection connection) {
+        Watch current = watch();
+        return connection.isSecondary && current != null ? current.secondaryLookUps : connection.lookUps;
+    }
+
+    private @Nullable WatchedPosition watched(Position position) {
+        Watch current = readyWatch();
+        return current == null ? null : current.of(position);
+    }
+
+    private @Nullable Watch readyWatch() {
+        Watch current = watch();
+        return current != null && current.isReady() ? current : null;
+    }
+
+    private @Nullable Watch watch() {
+        Watch current = watch;
+        return broker.isMaster() == (current != null) ? current : followRole();
+    }
+
+    private synchronized @Nullable Watch followRole() {
+        if (!broker.isMaster()) {
+            watch = null;
+        } else if (watch == null) {
+            watch = new Watch(broker, saved, nanoClock.getAsLong());
+        }
+        return watch;
+    }
+}

@@ -1,0 +1,66 @@
+package io.tidemark.broker.survivor;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A broker with one queue. Each message takes one byte of the log, so an offset is also a log position. */
+final class FakeHost implements HostBroker {
+    /** A connected slave: where its log ended when it connected, and where it ends now. */
+    record Slave(long start, long end) {}
+
+    final List<Slave> slaves = new ArrayList<>();
+    boolean master;
+    long end;
+    boolean hasOffset = true;
+    boolean broadcasting;
+    boolean locked;
+
+    @Override
+    public boolean isMaster() {
+        return master;
+    }
+
+    @Override
+    public long termStart() {
+        return end;
+    }
+
+    @Override
+    public boolean isDispatched(long logPosition) {
+        return true;
+    }
+
+    @Override
+    public long queueEnd(Position position) {
+        return end;
+    }
+
+    @Override
+    public long clamp(Position position, long offset, long logPosition) {
+        return Math.min(offset, Math.min(end, logPosition));
+    }
+
+    @Override
+    public long slaveEnd(long startMax) {
+        return slaves.stream()
+                .filter(slave -> slave.start <= startMax)
+                .mapToLong(Slave::end)
+                .max()
+                .orElse(NONE);
+    }
+
+    @Override
+    public boolean hasOffset(Position position) {
+        return hasOffset;
+    }
+
+    @Override
+    public boolean isBroadcasting(String group) {
+        return broadcasting;
+    }
+
+    @Override
+    public boolean isLocked(Position position) {
+        return locked;
+    }
+}

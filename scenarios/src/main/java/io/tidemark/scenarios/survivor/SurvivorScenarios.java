@@ -1,0 +1,43 @@
+package io.tidemark.scenarios.survivor;
+
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.survivor.LostTail.Promotion;
+import io.tidemark.scenarios.survivor.LostTail.Variant;
+import java.util.List;
+
+/** The list of the scenarios with consumers that outlive their master. */
+public final class SurvivorScenarios {
+    private SurvivorScenarios() {}
+
+    /** Returns the scenarios in the order in which they run. */
+    public static List<Scenario> all() {
+        return List.of(
+                new LostTail(
+                        "survivor-restart",
+                        "consumers outlive a master, and its lagging slave is restarted as master",
+                        Promotion.RESTART,
+                        Distribution.V4_9,
+                        Variant.DEFAULT),
+                new LostTail(
+                        "survivor-election",
+                        "consumers outlive a master, and its lagging slave is elected while Tidemark is down",
+                        Promotion.ELECTION,
+                        Distribution.V5_5,
+                        Variant.TIDEMARK_DOWN),
+                new LostTail(
+                        "survivor-power-cut",
+                        "consumers outlive a master that returns with a short log, without useServerSideResetOffset",
+                        Promotion.POWER_CUT,
+                        Distribution.V5_3,
+                        Variant.CLIENT_SIDE_RESETS),
+                new LostTail(
+                        "survivor-observed",
+                        "an observer counts the messages that surviving consumers skip",
+                        Promotion.POWER_CUT,
+                        Distribution.V5_1,
+                        Variant.OBSERVER),
+                new WholeLog(Distribution.V4_9),
+                new WholeLog(Distribution.V5_5));
+    }
+}
