@@ -30,6 +30,7 @@ class QueueTargetsTest {
     private volatile long offsetAtTime = 500;
     private volatile int readableQueues = 2;
     private volatile boolean isRocketMq4;
+    private volatile boolean hasMovedStaticTopic;
 
     private final ScriptedNode broker = new ScriptedNode((request, peer) -> {
         if (request.code() == TOPIC_CONFIG || request.code() == ALL_TOPIC_CONFIGS) {
@@ -41,7 +42,9 @@ class QueueTargetsTest {
                 Long.toString(Long.MAX_VALUE).equals(request.extFields().get("timestamp"));
         long base = Map.of(QUEUE_START, 10L, OFFSET_AT_TIME, afterLast ? 900L : offsetAtTime, QUEUE_END, 900L)
                 .getOrDefault(request.code(), 0L);
-        long offset = base + request.extFields().requireInt("queueId");
+        boolean logical =
+                hasMovedStaticTopic && !"false".equals(request.extFields().get("lo"));
+        long offset = base + request.extFields().requireInt("queueId") + (logical ? 10_000 : 0);
         peer.send(RemotingCommand.response(request, 0, null, ExtFields.of("offset", Long.toString(offset))));
     });
 
@@ -84,6 +87,17 @@ class QueueTargetsTest {
         assertThat(result.err()).doesNotContain("Warning");
         assertThat(node.offset("broker-b", "orders", "billing", 0)).isEqualTo(offset);
         assertThat(node.offset("broker-b", "orders", "billing", 1)).isEqualTo(offset + 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--to-earliest, 10", "--to-latest, 900", "--by-duration PT1H, 500"})
+    void movesAStaticTopicToPhysicalOffsets(String target, long offset) {
+        claimed(broker.address().toString(), true);
+        hasMovedStaticTopic = true;
+
+        node.run(RESET + target);
+
+        assertThat(node.offset("broker-b", "orders", "billing", 0)).isEqualTo(offset);
     }
 
     @ParameterizedTest

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * A blocking connection to a RocketMQ broker, for reading the bounds of its queues. {@link BrokerStatus#owner} is an
  * attached broker's address. Thread-safe. A broken connection does not reconnect: open a new one.
  *
- * <p>A broker returns 0 for a queue that does not exist.
+ * <p>A broker returns 0 for a queue that does not exist. The queue ids and offsets of a static topic are the physical ones of
+ * this broker, as in its offset table and in Tidemark, and not the logical ones that consumers see.
  */
 public final class BrokerQueues implements AutoCloseable {
 
@@ -36,6 +37,9 @@ public final class BrokerQueues implements AutoCloseable {
 
     /** The prefix of a light message queue, which has one queue and no configuration. */
     private static final String LIGHT_TOPIC = "%LMQ%";
+
+    /** The field that selects logical or physical queues of a static topic. RocketMQ 4 ignores it. */
+    private static final String LOGICAL = "lo";
 
     private static final Pattern LOG_POSITION = Pattern.compile("\"physicOffset\":(\\d+)");
 
@@ -177,7 +181,10 @@ public final class BrokerQueues implements AutoCloseable {
     }
 
     private static ExtFields.Builder queue(String topic, int queueId) {
-        return ExtFields.builder().add(FieldName.TOPIC, topic).add(FieldName.QUEUE_ID, queueId);
+        return ExtFields.builder()
+                .add(FieldName.TOPIC, topic)
+                .add(FieldName.QUEUE_ID, queueId)
+                .add(LOGICAL, "false");
     }
 
     private long offset(int code, ExtFields.Builder fields) throws TidemarkException {

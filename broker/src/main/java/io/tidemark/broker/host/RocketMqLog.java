@@ -221,6 +221,10 @@ final class RocketMqLog implements MessageLog {
      */
     @Override
     public long resumeAt(String topic, int queueId, long offset, long cut) {
+        if (staticTopicMapping != null && staticTopicMapping.invoke(topic) != null) {
+            // A consumer would read a lowered offset as a logical one. The table and the store have physical offsets.
+            return offset;
+        }
         return config.isEnableDLegerCommitLog()
                 ? lower(topic, queueId, offset, position -> position < cut && storedOffset(position) < offset)
                 : clamp(topic, queueId, offset, cut);
@@ -232,10 +236,6 @@ final class RocketMqLog implements MessageLog {
      * @param passed tests a message by its log position, which RocketMQ reports as 0 once it has expired; null for all
      */
     private long lower(String topic, int queueId, long offset, @Nullable LongPredicate passed) {
-        if (staticTopicMapping != null && staticTopicMapping.invoke(topic) != null) {
-            // The offsets of a static topic count the messages of several brokers' queues.
-            return offset;
-        }
         long queueEnd = queueEnd(topic, queueId);
         if (queueEnd == 0 && config.getBrokerRole() == BrokerRole.SLAVE) {
             // A slave that joined late lacks the queues that have been idle since, although its master has them.

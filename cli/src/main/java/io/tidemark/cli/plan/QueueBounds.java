@@ -79,7 +79,7 @@ public final class QueueBounds {
                     + ". The broker has deleted the messages in between.");
         } else if (target.offset() > end) {
             return Optional.of(subject + " is past the queue's end, " + end + " at the broker's last report."
-                    + " Consumers may skip messages; --to-latest moves them to the end.");
+                    + " The broker lowers such an offset to the end, which skips all unread messages.");
         }
         return Optional.empty();
     }

@@ -8,7 +8,6 @@ import io.tidemark.client.HistoryEvent.Kind;
 import io.tidemark.client.HistoryQuery;
 import io.tidemark.client.OffsetChange;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.failover.cluster.Signals;
 import io.tidemark.scenarios.lag.OperatorTools;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -37,7 +36,7 @@ final class MqadminChanges {
     private final Side side;
     private final Broker broker;
     private final Platform platform;
-    private final Installation tools;
+    private final Mqadmin mqadmin;
 
     /** A group's events from one command, with the net change of each queue in the side's topic. */
     private record Recorded(List<HistoryEvent> events, Map<Integer, Long> from, Map<Integer, Long> to) {}
@@ -46,7 +45,7 @@ final class MqadminChanges {
         this.side = side;
         this.broker = broker;
         this.platform = platform;
-        this.tools = new Installation(side.directory().resolve("mqadmin"), platform.release(), platform.java());
+        this.mqadmin = new Mqadmin(side, platform);
     }
 
     /** Needs more than 20 messages in each queue of the side's topic, and no running producer. */
@@ -268,16 +267,7 @@ final class MqadminChanges {
 
     private void run(List<String> command, boolean mayFail) throws InterruptedException {
         side.stage().nameServer().awaitMaster(side.topic(), broker);
-        List<String> arguments = new ArrayList<>(command);
-        arguments.addAll(List.of("-n", side.stage().nameServer().address()));
-        try (JavaProcess mqadmin = tools.start(
-                List.of(), "org.apache.rocketmq.tools.command.MQAdminStartup", arguments.toArray(String[]::new))) {
-            mqadmin.awaitExit();
-            // mqadmin exits with code 0 even if it fails.
-            if (!mayFail && mqadmin.printed().stream().anyMatch(line -> line.contains("Exception"))) {
-                throw new IllegalStateException("mqadmin " + command + " failed: " + mqadmin.printed());
-            }
-        }
+        mqadmin.run(command, mayFail);
     }
 
     private Map<Integer, Long> ends() throws IOException {
