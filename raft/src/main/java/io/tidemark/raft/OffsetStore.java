@@ -87,7 +87,7 @@ public interface OffsetStore {
     /**
      * Reads a broker's unseen changes with a revision above {@code since}. The read is linearizable, and is rejected
      * below format level 3. If there is no such change, waits for one for up to {@code wait}, without a thread. The
-     * wait also ends when the watch is cancelled or this node loses its leader.
+     * wait also ends when this node loses its leader.
      */
     Watch watch(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener);
 

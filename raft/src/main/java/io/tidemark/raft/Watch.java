@@ -4,6 +4,6 @@ package io.tidemark.raft;
 @FunctionalInterface
 public interface Watch {
 
-    /** Ends the wait, so that the listener is called soon. Does nothing after the watch has ended. Thread-safe. */
+    /** Abandons the watch: no result is read for it from now on, and its listener may never be called. Thread-safe. */
     void cancel();
 }

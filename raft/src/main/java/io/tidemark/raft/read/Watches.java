@@ -13,7 +13,9 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.Watch;
 import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +37,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>No wake-up is lost: a watch is parked before it reads the table, and the state machine checks for parked watches
  * after it has changed the table.
+ *
+ * <p>Names take turns. Each has at most one check in the thread's queue, so that many watches with large results delay
+ * another name by one result, and a cancellation likewise.
  */
 public final class Watches implements AutoCloseable {
 
@@ -53,6 +58,12 @@ public final class Watches implements AutoCloseable {
 
     /** The names for which a check is scheduled. Bounds the thread's queue when changes arrive faster than checks. */
     private final Set<String> woken = ConcurrentHashMap.newKeySet();
+
+    /**
+     * The parked watches that wait for a check, by name, oldest first. Accessed only by the watch thread. Invariant: a name
+     * is a key exactly while its turn is in the thread's queue.
+     */
+    private final Map<String, Set<Pending<?>>> due = new HashMap<>();
 
     /** Accessed only by the watch thread. */
     private int parkedCount;
@@ -98,7 +109,7 @@ public final class Watches implements AutoCloseable {
         if (parked.containsKey(name) && woken.add(name)) {
             execute(() -> {
                 woken.remove(name);
-                List.copyOf(parked.getOrDefault(name, Set.of())).forEach(watch -> watch.check(false));
+                parked.getOrDefault(name, Set.of()).forEach(Pending::scheduleCheck);
             });
         }
     }
@@ -110,7 +121,7 @@ public final class Watches implements AutoCloseable {
 
     /** Ends all waits. A node without a leader receives no changes, so its clients should find out and move on. */
     public void leaderLost() {
-        execute(() -> allParked().forEach(watch -> watch.check(true)));
+        execute(() -> allParked().forEach(Pending::endWait));
     }
 
     /** Fails all parked watches, and every later one. */
@@ -121,6 +132,24 @@ public final class Watches implements AutoCloseable {
             allParked().forEach(watch -> watch.fail(STOPPING));
             thread.shutdown();
         });
+    }
+
+    /** Checks the oldest due watch of a name. The name's next turn comes after all tasks that were queued meanwhile. */
+    private void takeTurn(String name) {
+        Set<Pending<?>> watches = Objects.requireNonNull(due.get(name));
+        try {
+            if (!watches.isEmpty()) {
+                Pending<?> oldest = watches.iterator().next();
+                watches.remove(oldest);
+                oldest.check();
+            }
+        } finally {
+            if (watches.isEmpty()) {
+                due.remove(name);
+            } else {
+                execute(() -> takeTurn(name));
+            }
+        }
     }
 
     private List<Pending<?>> allParked() {
@@ -146,7 +175,7 @@ public final class Watches implements AutoCloseable {
         }
     }
 
-    /** One watch. Its listener is called exactly once. */
+    /** One watch. Its listener is called exactly once, unless the watch is cancelled. */
     public final class Pending<T> implements Watch {
 
         private final String name;
@@ -157,6 +186,9 @@ public final class Watches implements AutoCloseable {
 
         /** Not null while the watch is parked. Accessed only by the watch thread. */
         private @Nullable ScheduledFuture<?> timeout;
+
+        /** Whether the next check completes the watch even if it has nothing to report. Accessed only by the watch thread. */
+        private boolean waitEnded;
 
         private Pending(String name, Query<T> query, Duration wait, ReadListener<T> listener) {
             this.name = name;
@@ -186,10 +218,13 @@ public final class Watches implements AutoCloseable {
         @Override
         public void cancel() {
             cancelled = true;
-            execute(() -> check(true));
+            execute(this::unpark);
         }
 
         private void park() {
+            if (cancelled) {
+                return;
+            }
             if (closed) {
                 listener.failed(STOPPING);
             } else if (parkedCount >= parkedMax) {
@@ -198,16 +233,28 @@ public final class Watches implements AutoCloseable {
                         "this node has the maximum of " + parkedMax + " waiting watches; use another node"));
             } else {
                 long leftNanos = endNanos - System.nanoTime();
-                timeout = thread.schedule(() -> runLogged(() -> check(true)), leftNanos, TimeUnit.NANOSECONDS);
+                timeout = thread.schedule(() -> runLogged(this::endWait), leftNanos, TimeUnit.NANOSECONDS);
                 parked.computeIfAbsent(name, absent -> new HashSet<>()).add(this);
                 parkedCount++;
-                check(cancelled);
+                scheduleCheck();
             }
         }
 
-        /** Completes a parked watch if it has something to report, or in any case if this is the {@code last} check. */
-        private void check(boolean last) {
-            if (timeout == null) {
+        private void endWait() {
+            waitEnded = true;
+            scheduleCheck();
+        }
+
+        private void scheduleCheck() {
+            if (!due.containsKey(name)) {
+                execute(() -> takeTurn(name));
+            }
+            due.computeIfAbsent(name, absent -> new LinkedHashSet<>()).add(this);
+        }
+
+        /** Completes a parked watch if it has something to report, or if its wait has ended. */
+        private void check() {
+            if (cancelled) {
                 return;
             }
             Result<T> result;
@@ -218,7 +265,7 @@ public final class Watches implements AutoCloseable {
                 fail(new StoreFailure(FailureKind.BUSY, String.valueOf(e.getMessage())));
                 return;
             }
-            if (last || !query.isNothing().test(result.changes())) {
+            if (waitEnded || !query.isNothing().test(result.changes())) {
                 unpark();
                 runLogged(() -> listener.completed(result.revision(), result.changes()));
             }
@@ -230,8 +277,15 @@ public final class Watches implements AutoCloseable {
         }
 
         private void unpark() {
-            Objects.requireNonNull(timeout).cancel(false);
+            if (timeout == null) {
+                return;
+            }
+            timeout.cancel(false);
             timeout = null;
+            Set<Pending<?>> waiting = due.get(name);
+            if (waiting != null) {
+                waiting.remove(this);
+            }
             parkedCount--;
             parked.computeIfPresent(name, (same, watches) -> {
                 watches.remove(this);

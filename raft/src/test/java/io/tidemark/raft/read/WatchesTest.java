@@ -1,16 +1,21 @@
 package io.tidemark.raft.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.offset.BrokerChanges;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.raft.FailureKind;
+import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.RecordingRead;
 import io.tidemark.raft.StoreFailure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -81,10 +86,18 @@ class WatchesTest {
     }
 
     @Test
-    void aWaitEndsWithoutRowsOnTimeoutCancellationOrLossOfTheLeader() {
+    void aWaitEndsWithoutRowsOnTimeoutOrLossOfTheLeader() {
         assertThat(watch("a", Duration.ofMillis(10)).awaitResult().isEmpty()).isTrue();
 
-        for (boolean parked : List.of(false, true)) {
+        RecordingRead<BrokerChanges> leaderless = watch("a", LONG_WAIT);
+        watches.leaderLost();
+        assertThat(leaderless.awaitResult().isEmpty()).isTrue();
+    }
+
+    @Test
+    void aCancelledWatchGetsNoResultAndFreesItsPlace() {
+        List<RecordingRead<BrokerChanges>> abandoned = new ArrayList<>();
+        for (boolean parked : List.of(false, false, false, true, true, true)) {
             RecordingRead<BrokerChanges> listener = new RecordingRead<>();
             Watches.Pending<?> cancelled = watches.ofBroker("a", 1, LONG_WAIT, listener);
             if (parked) {
@@ -95,12 +108,43 @@ class WatchesTest {
                 cancelled.cancel();
                 start(cancelled);
             }
-            assertThat(listener.awaitResult().isEmpty()).isTrue();
+            abandoned.add(listener);
+        }
+        table.apply(2, 1, 0, editor -> editor.put("t@g@a", 0, 7));
+        table.forEachChangedBroker(watches::wake);
+
+        assertThat(watch("a", LONG_WAIT).awaitRevision()).isEqualTo(2);
+        assertThat(abandoned).noneMatch(RecordingRead::isDone);
+    }
+
+    @Test
+    void brokersTakeTurns() {
+        table.apply(2, 1, 0, editor -> {
+            editor.put("t@g@a", 0, 7);
+            editor.put("t@g@b", 0, 7);
+        });
+        List<String> served = new CopyOnWriteArrayList<>();
+        CompletableFuture<Void> allStarted = new CompletableFuture<>();
+        try (Watches many = new Watches(table, 100)) {
+            for (String broker : List.of("a", "a", "a", "a", "a", "b")) {
+                start(many.ofBroker(broker, 1, LONG_WAIT, new ReadListener<>() {
+                    @Override
+                    public void completed(long revision, BrokerChanges changes) {
+                        allStarted.join();
+                        served.add(broker);
+                    }
+
+                    @Override
+                    public void failed(StoreFailure failure) {
+                        served.add(failure.toString());
+                    }
+                }));
+            }
+            allStarted.complete(null);
+            await().until(() -> served.size() == 6);
         }
 
-        RecordingRead<BrokerChanges> leaderless = watch("a", LONG_WAIT);
-        watches.leaderLost();
-        assertThat(leaderless.awaitResult().isEmpty()).isTrue();
+        assertThat(served.indexOf("b")).isBetween(1, 2);
     }
 
     @Test

@@ -25,7 +25,6 @@ import io.tidemark.server.settings.ListenSettings;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -82,7 +81,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     /** Whether the event loop is currently reading requests from this connection. */
     private boolean inRead;
 
-    private final Queue<RequestExchange> completed = new ConcurrentLinkedQueue<>();
+    private final ResponseQueue completed;
 
     /** Whether a {@link #drain} task is scheduled. Set by the thread that schedules it. */
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
@@ -109,13 +108,17 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         NODE_STOPPING
     }
 
-    /** @param stalled accounts for the response bytes that the client has not read */
+    /**
+     * @param stalledBytes accounts for the response bytes that the client has not read
+     * @param disconnect closes the connection if the limit of {@code stalledBytes} requires it
+     */
     Connection(
             Channel channel,
             RequestRouter router,
             ListenSettings settings,
             RequestObserver observer,
-            StalledBytes.Share stalled,
+            StalledBytes stalledBytes,
+            Runnable disconnect,
             RateLimitedLog faultLog) {
         this.channel = channel;
         this.caller = Caller.at(channel.remoteAddress());
@@ -124,7 +127,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         this.barrier = router.newBarrier(channel.eventLoop());
         this.settings = settings;
         this.observer = observer;
-        this.stalled = stalled;
+        this.stalled = stalledBytes.share(disconnect);
+        this.completed = new ResponseQueue(stalledBytes, disconnect);
         this.faultLog = faultLog;
     }
 
@@ -154,7 +158,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     public void channelReadComplete(ChannelHandlerContext context) {
         inRead = false;
         if (!completedAtOnce.isEmpty()) {
-            write(completedAtOnce, completedAtOnceNanos);
+            write(completedAtOnce::poll, completedAtOnceNanos);
         }
         context.fireChannelReadComplete();
     }
@@ -168,6 +172,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         watches.cancelAll();
+        completed.close();
         context.fireChannelInactive();
     }
 
@@ -202,7 +207,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         long firstReadyNanos = readyNanos;
         // Clear the flag before polling the queue, so that a response added after the last poll schedules a new task.
         drainScheduled.set(false);
-        write(completed, firstReadyNanos);
+        write(completed::poll, firstReadyNanos);
     }
 
     /**
@@ -210,11 +215,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
      *
      * @param firstReadyNanos when the first of the responses was ready
      */
-    private void write(Queue<RequestExchange> responses, long firstReadyNanos) {
+    private void write(Supplier<@Nullable RequestExchange> responses, long firstReadyNanos) {
         int written = 0;
         ByteBuf buffer = null;
         boolean disconnect = false;
-        for (RequestExchange next = responses.poll(); next != null; next = responses.poll()) {
+        for (RequestExchange next = responses.get(); next != null; next = responses.get()) {
             written++;
             if (next.error() != null) {
                 observer.failed(next.error());
@@ -228,6 +233,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             if (response != null && channel.isActive()) {
                 buffer = add(next.request(), response, buffer);
             }
+            next.dropResponse();
             Runnable afterwards = next.afterwards();
             if (buffer != null && (buffer.readableBytes() >= WRITE_BYTES || afterwards != null)) {
                 write(buffer, afterwards);
@@ -243,6 +249,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         if (disconnect) {
             ChannelFuture unused = channel.close();
         }
+        completed.releaseTaken();
         stalled.set(unwrittenBytes);
         if (written > 0) {
             observer.completed(written, System.nanoTime() - firstReadyNanos);

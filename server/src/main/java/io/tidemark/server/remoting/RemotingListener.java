@@ -250,23 +250,24 @@ public final class RemotingListener implements AutoCloseable {
                 .addLast(new RemotingFrameDecoder(
                         settings.frameBytesMax(),
                         settings.connectionIdle().toNanos(),
-                        stalled(channel, "the client has not finished sending a frame"),
+                        stalled.share(disconnect(channel, "the client has not finished sending a frame")),
                         malformedLog))
                 .addLast(new Connection(
                         channel,
                         router,
                         settings,
                         observer,
-                        stalled(channel, "the client is not reading its responses"),
+                        stalled,
+                        disconnect(channel, "the client is not reading its responses"),
                         faultLog));
     }
 
-    private StalledBytes.Share stalled(Channel channel, String fault) {
-        return stalled.share(() -> {
+    private Runnable disconnect(Channel channel, String fault) {
+        return () -> {
             stalledLog.warn("closing connection remote=" + channel.remoteAddress() + ": " + fault
                     + ", and stalled clients together exceed stalledBytesMax=" + settings.stalledBytesMax());
             ChannelFuture unused = channel.close();
-        });
+        };
     }
 
     /**

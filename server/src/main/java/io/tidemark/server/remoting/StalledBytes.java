@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Limits the memory that slow clients hold across all connections: partial frames and unread responses. When the total
- * exceeds the limit, the connections that have been stalled longest are closed, so that slow clients cannot lock out
- * new clients. Thread-safe.
+ * Limits the memory that slow clients hold across all connections: partial frames, and responses that are queued or
+ * unread. When the total exceeds the limit, the connections that have been stalled longest are closed, so that slow
+ * clients cannot lock out new clients. Thread-safe.
  */
 final class StalledBytes {
 
@@ -33,17 +33,16 @@ final class StalledBytes {
         return bytes;
     }
 
-    private void change(Share changed, long now) {
+    private void change(Share changed, long difference) {
         List<Share> surplus = new ArrayList<>();
         synchronized (this) {
             if (changed.ended) {
                 return;
             }
-            keep(changed, now);
+            keep(changed, changed.kept + difference);
             while (bytes > bytesMax) {
                 Share longest = shares.iterator().next();
-                keep(longest, 0);
-                longest.ended = true;
+                longest.end();
                 surplus.add(longest);
             }
         }
@@ -60,7 +59,7 @@ final class StalledBytes {
         }
     }
 
-    /** The stalled bytes of one connection. Its methods are called only on that connection's event loop. */
+    /** Stalled bytes of one connection. Its owner updates it either with {@link #set} or with {@link #add}. */
     final class Share {
 
         private final Runnable disconnect;
@@ -71,7 +70,8 @@ final class StalledBytes {
         /** Whether the connection is being closed, so that updates are ignored; guarded by the enclosing instance. */
         private boolean ended;
 
-        private boolean holding;
+        /** The last value passed to {@link #set}. Accessed only by the connection's event loop. */
+        private long lastSet;
 
         private Share(Runnable disconnect) {
             this.disconnect = disconnect;
@@ -79,14 +79,28 @@ final class StalledBytes {
 
         /** Returns whether the last value passed to {@link #set} was positive. */
         boolean holdsBytes() {
-            return holding;
+            return lastSet > 0;
         }
 
-        /** Updates the number of bytes that the connection holds. */
+        /** Sets the number of bytes that the connection holds. Only for the connection's event loop. */
         void set(long now) {
-            if (holding || now > 0) {
-                holding = now > 0;
-                change(this, now);
+            long difference = now - lastSet;
+            lastSet = now;
+            add(difference);
+        }
+
+        /** Adds to the number of bytes that the connection holds. Thread-safe. */
+        void add(long difference) {
+            if (difference != 0) {
+                change(this, difference);
+            }
+        }
+
+        /** Stops counting this share, and ignores later updates. Thread-safe. */
+        void end() {
+            synchronized (StalledBytes.this) {
+                keep(this, 0);
+                ended = true;
             }
         }
     }

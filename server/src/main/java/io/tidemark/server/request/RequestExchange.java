@@ -140,9 +140,17 @@ public final class RequestExchange {
         sink.watch(this, start);
     }
 
-    /** Returns the response to write; null for a oneway request, and before the exchange is completed. */
+    /** Returns the response to write; null for a oneway request, before the exchange is completed, and once dropped. */
     public @Nullable RemotingCommand response() {
         return response;
+    }
+
+    /**
+     * Frees a response that has been encoded or will never be written. A store or a timer may reference the exchange for
+     * much longer. A concurrent {@link #response} may still return the response.
+     */
+    public void dropResponse() {
+        response = null;
     }
 
     /** Returns why the request was rejected or failed, or null if it succeeded. */

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -30,8 +31,11 @@ import org.slf4j.LoggerFactory;
 class ConnectionTest {
 
     private static final int CODE = RequestCode.HEART_BEAT;
+    private static final int STALLED_BYTES_MAX = 2 * RemotingFrameCodec.FRAME_BYTES_MAX;
 
     private final List<RequestExchange> asked = new ArrayList<>();
+    private final StalledBytes stalled = new StalledBytes(STALLED_BYTES_MAX);
+    private final AtomicInteger disconnects = new AtomicInteger();
     private final ScarceMemory memory = new ScarceMemory();
     private final ClientChannel channel = new ClientChannel();
 
@@ -46,7 +50,8 @@ class ConnectionTest {
                                 new RequestAudit(new AuditLog(new FakeOffsetStore()))),
                         ServedStore.defaults(),
                         new RequestObserver() {},
-                        new StalledBytes(Long.MAX_VALUE).share(() -> {}),
+                        stalled,
+                        disconnects::incrementAndGet,
                         new RateLimitedLog(LoggerFactory.getLogger(ConnectionTest.class))));
     }
 
@@ -68,6 +73,45 @@ class ConnectionTest {
         assertThat(nextErrorKind(responses)).isEqualTo("OUTCOME_UNKNOWN");
         assertThat(nextErrorKind(responses)).isEqualTo("INTERNAL");
         responses.release();
+    }
+
+    @Test
+    void aBodyCountsWhileItWaitsForTheEventLoopAndIsFreedOnceWritten() {
+        ask(1);
+        asked.get(0).succeed(ExtFields.EMPTY, new byte[1_000]);
+        assertThat(stalled.bytes()).isEqualTo(1_000);
+
+        channel.runPendingTasks();
+
+        assertThat(channel.releaseOutbound()).isTrue();
+        assertThat(stalled.bytes()).isZero();
+        assertThat(asked.get(0).response()).isNull();
+    }
+
+    @Test
+    void waitingBodiesBeyondTheLimitAreDroppedWithoutTheEventLoop() {
+        ask(4);
+        List<String> released = new ArrayList<>();
+        asked.get(0).whenWritten(() -> released.add("permit"));
+        byte[] body = new byte[STALLED_BYTES_MAX / 3 + 1];
+        asked.forEach(exchange -> exchange.succeed(ExtFields.EMPTY, body));
+
+        assertThat(disconnects).hasValue(1);
+        assertThat(asked).allMatch(exchange -> exchange.response() == null);
+        assertThat(stalled.bytes()).isZero();
+        channel.runPendingTasks();
+        assertThat(released).containsExactly("permit");
+    }
+
+    @Test
+    void aClosedConnectionKeepsNoResponse() {
+        ask(1);
+        channel.close().syncUninterruptibly();
+
+        asked.get(0).succeed(ExtFields.EMPTY, new byte[1_000]);
+
+        assertThat(asked.get(0).response()).isNull();
+        assertThat(stalled.bytes()).isZero();
     }
 
     private static String nextErrorKind(ByteBuf responses) throws MalformedFrameException {

@@ -213,7 +213,8 @@ class ReadBarrierTest {
                         router,
                         ServedStore.defaults(),
                         observer,
-                        new StalledBytes(Long.MAX_VALUE).share(() -> {}),
+                        new StalledBytes(Long.MAX_VALUE),
+                        () -> {},
                         new RateLimitedLog(LoggerFactory.getLogger(ReadBarrierTest.class))));
         channels.add(connected);
         return connected;
