@@ -80,9 +80,11 @@
         <byteman.version>4.0.25</byteman.version>
         <archunit.version>1.5.0</archunit.version>
         <jazzer.version>0.30.0</jazzer.version>
-        <rocketmq.version>5.5.0</rocketmq.version>
+        <rocketmq.version>5.5.1</rocketmq.version>
         <!-- The 4.x release that tests run in a class loader or process of its own. -->
         <rocketmq4.version>4.9.7</rocketmq4.version>
+        <!-- That release needs it, and the tests' class path lacks it. -->
+        <fastjson.version>1.2.83</fastjson.version>
         <!-- The last release that moves a pull beyond a queue's end to the queue's start. One scenario runs it. -->
         <rocketmq493.version>4.9.3</rocketmq493.version>
         <!-- A release that is too old for the broker plug-in. One scenario runs it. -->
@@ -90,6 +92,7 @@
         <!-- Older 5.x releases and the gRPC client, which scripts/scenarios runs as processes. -->
         <rocketmq51.version>5.1.4</rocketmq51.version>
         <rocketmq53.version>5.3.3</rocketmq53.version>
+        <rocketmq550.version>5.5.0</rocketmq550.version>
         <rocketmq-client-java.version>5.0.8</rocketmq-client-java.version>
         <!-- The npm package that one scenario installs. -->
         <rocketmq-client-nodejs.version>1.0.8</rocketmq-client-nodejs.version>

@@ -78,12 +78,17 @@
             <groupId>org.openjdk.jmh</groupId>
             <artifactId>jmh-core</artifactId>
         </dependency>
-        <!-- Only for scripts/bench. Last, because RocketMQ brings a fork of RocksDB with the same class names. -->
+        <!-- Only for scripts/bench. -->
         <dependency>
             <groupId>org.apache.rocketmq</groupId>
             <artifactId>rocketmq-broker</artifactId>
             <scope>provided</scope>
             <exclusions>
+                <!-- Older than JRaft's. -->
+                <exclusion>
+                    <groupId>org.rocksdb</groupId>
+                    <artifactId>rocksdbjni</artifactId>
+                </exclusion>
                 <!-- A second provider of SLF4J. -->
                 <exclusion>
                     <groupId>io.github.aliyunmq</groupId>

@@ -104,6 +104,11 @@
                             <stripVersion>true</stripVersion>
                             <artifactItems>
                                 <artifactItem>
+                                    <groupId>com.alibaba</groupId>
+                                    <artifactId>fastjson</artifactId>
+                                    <version>${fastjson.version}</version>
+                                </artifactItem>
+                                <artifactItem>
                                     <groupId>org.apache.rocketmq</groupId>
                                     <artifactId>rocketmq-acl</artifactId>
                                     <version>${rocketmq4.version}</version>

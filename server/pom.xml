@@ -100,8 +100,8 @@
                     <artifactId>*</artifactId>
                 </exclusion>
                 <exclusion>
-                    <groupId>org.apache.rocketmq</groupId>
-                    <artifactId>rocketmq-rocksdb</artifactId>
+                    <groupId>org.rocksdb</groupId>
+                    <artifactId>rocksdbjni</artifactId>
                 </exclusion>
                 <exclusion>
                     <groupId>org.apache.tomcat</groupId>
@@ -190,8 +190,8 @@
                     <artifactId>rocketmq-auth</artifactId>
                 </exclusion>
                 <exclusion>
-                    <groupId>org.apache.rocketmq</groupId>
-                    <artifactId>rocketmq-rocksdb</artifactId>
+                    <groupId>org.rocksdb</groupId>
+                    <artifactId>rocksdbjni</artifactId>
                 </exclusion>
                 <exclusion>
                     <groupId>org.apache.tomcat</groupId>
@@ -316,6 +316,11 @@
                             <outputDirectory>${project.build.directory}/rocketmq4-client</outputDirectory>
                             <stripVersion>true</stripVersion>
                             <artifactItems>
+                                <artifactItem>
+                                    <groupId>com.alibaba</groupId>
+                                    <artifactId>fastjson</artifactId>
+                                    <version>${fastjson.version}</version>
+                                </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.rocketmq</groupId>
                                     <artifactId>rocketmq-acl</artifactId>

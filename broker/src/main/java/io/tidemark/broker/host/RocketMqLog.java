@@ -17,6 +17,7 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.jspecify.annotations.Nullable;
 
 /** The commit log and queues of a running broker. Only {@link #isFlushed} is not thread-safe. */
+@SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger, which brokers still run
 final class RocketMqLog implements MessageLog {
     /** RocketMQ's default for how far a slave may lag and still count as a replica. */
     private static final long SLAVE_LAG_BYTES_MAX = 256L << 20;

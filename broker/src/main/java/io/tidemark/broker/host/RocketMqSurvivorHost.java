@@ -21,6 +21,7 @@ final class RocketMqSurvivorHost implements HostBroker {
     /** DLedger's consumers read only what the next leader has. */
     private final boolean usesDledger;
 
+    @SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger, which brokers still run
     RocketMqSurvivorHost(BrokerController controller, RocketMqLog log, Queues queues) {
         this.controller = controller;
         this.log = log;

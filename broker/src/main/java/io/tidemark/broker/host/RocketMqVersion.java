@@ -9,7 +9,7 @@ import org.apache.rocketmq.common.MQVersion;
 /** A release of RocketMQ. Immutable. */
 final class RocketMqVersion {
     /** The releases that the scenarios run. */
-    private static final List<String> TESTED = Arrays.asList("4.9.3", "4.9.7", "5.1.4", "5.3.3", "5.5.0");
+    private static final List<String> TESTED = Arrays.asList("4.9.3", "4.9.7", "5.1.4", "5.3.3", "5.5.0", "5.5.1");
 
     private static final Pattern BEFORE_4_9_4 = Pattern.compile("4\\.([0-8]\\..*|9\\.[0-3])");
 

@@ -1,8 +1,8 @@
 package io.tidemark.core.protocol;
 
 /**
- * Request codes. Codes below 11,001 are RocketMQ's, and Tidemark's start at 11,001. RocketMQ 5.5.0 uses no code between
- * 5,001 and 200,050, and a binary header cannot carry a code above 32,767.
+ * Request codes. Codes below 11,001 are RocketMQ's, and Tidemark's start at 11,001. RocketMQ 5.5.1 uses no code between
+ * 5,003 and 200,050, and a binary header cannot carry a code above 32,767.
  */
 public final class RequestCode {
 

@@ -81,7 +81,7 @@ final class MqadminChanges {
             report.check("mqadmin's forward reset of one queue is undone", () -> resetQueue(20));
             report.check("mqadmin's backward reset of one queue is undone", () -> resetQueue(5));
         }
-        if (platform == Platform.V5_3 || platform == Platform.V5_5) {
+        if (platform.compareTo(Platform.V5_3) >= 0) {
             report.check("mqadmin's skip of a POP group is undone", this::skipPop);
         }
     }

@@ -9,7 +9,8 @@ enum Platform {
     V4_9(Distribution.V4_9, 8),
     V5_1(Distribution.V5_1, 8),
     V5_3(Distribution.V5_3, 11),
-    V5_5(Distribution.V5_5, Runtime.version().feature());
+    V5_5(Distribution.V5_5, Runtime.version().feature()),
+    V5_5_1(Distribution.V5_5_1, Runtime.version().feature());
 
     private final Distribution release;
     private final int javaMajor;
@@ -24,7 +25,7 @@ enum Platform {
     }
 
     JavaRuntime java() throws IOException {
-        return this == V5_5 ? JavaRuntime.current() : JavaRuntime.find(javaMajor);
+        return this == V5_5 || this == V5_5_1 ? JavaRuntime.current() : JavaRuntime.find(javaMajor);
     }
 
     String label() {

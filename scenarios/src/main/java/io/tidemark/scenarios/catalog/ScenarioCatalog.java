@@ -6,10 +6,14 @@ import io.tidemark.scenarios.lag.LagScenario;
 import io.tidemark.scenarios.lag.ManualScenario;
 import io.tidemark.scenarios.playground.PlaygroundTour;
 import io.tidemark.scenarios.replicated.ReplicatedScenarios;
+import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.safety.DelayLevels;
+import io.tidemark.scenarios.safety.ElectionScenario;
+import io.tidemark.scenarios.safety.Repeats;
 import io.tidemark.scenarios.safety.SafetyScenarios;
 import io.tidemark.scenarios.survivor.SurvivorScenarios;
+import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.verdict.VerdictScenarios;
 import java.util.ArrayList;
@@ -38,6 +42,7 @@ public final class ScenarioCatalog {
         all.addAll(ManualScenario.all());
         all.add(new PlaygroundTour());
         all.addAll(ReplicatedScenarios.all());
+        all.add(controllerFailover(Distribution.V5_5_1));
         all.addAll(SafetyScenarios.all());
         all.addAll(FailureScenarios.all());
         all.addAll(SurvivorScenarios.all());
@@ -52,5 +57,20 @@ public final class ScenarioCatalog {
         return Stream.of(WorkloadRestart.all(), ReplicatedScenarios.delayed(), DelayLevels.all())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** The group advances just after the slave has copied its offsets, so only Tidemark has the progress. */
+    private static Scenario controllerFailover(Distribution release) {
+        return new ElectionScenario(
+                "controller-" + release.version(),
+                "RocketMQ " + release.version() + " in controller mode: the master is killed between two copies",
+                Repeats.NONE,
+                release,
+                (trial, pair) -> {
+                    pair.begin(Trial.EARLY);
+                    pair.awaitOffsetCopy();
+                    trial.advance(pair.master(), Trial.LATE);
+                    return trial.finish(pair.failOver());
+                });
     }
 }

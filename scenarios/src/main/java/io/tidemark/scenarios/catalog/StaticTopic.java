@@ -30,7 +30,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  */
 final class StaticTopic {
 
-    private static final Platform PLATFORM = Platform.V5_5;
+    private static final Platform PLATFORM = Platform.V5_5_1;
     private static final int ON_A = 20;
     private static final int ON_B = 35;
     private static final int AFTER_RESETS = 5;
@@ -110,10 +110,10 @@ final class StaticTopic {
         for (Map.Entry<String, Integer> group : expected.entrySet()) {
             int first = ON_A + group.getValue();
             report.check(
-                    "%s: %s reads the last %d messages".formatted(side.name(), group.getKey(), sent - first),
-                    () -> {
+                    "%s: %s reads the last %d messages".formatted(side.name(), group.getKey(), sent - first), () -> {
                         if (side.hasPlugin()) {
-                            Tidemark.awaitValue("the lag on b", () -> lagOnB(group.getKey()), List.of((long) sent - first));
+                            Tidemark.awaitValue(
+                                    "the lag on b", () -> lagOnB(group.getKey()), List.of((long) sent - first));
                         }
                         requireEqual("messages", read(group.getKey()), numbersFrom(first));
                     });
@@ -163,7 +163,16 @@ final class StaticTopic {
     private void returnToA() throws Exception {
         String group = group("back-to-a");
         new OperatorTools(side.stage())
-                .tidemark("offsets", "delete", "--group", group, "--topic", side.topic(), "--broker", b.name(), "--execute");
+                .tidemark(
+                        "offsets",
+                        "delete",
+                        "--group",
+                        group,
+                        "--topic",
+                        side.topic(),
+                        "--broker",
+                        b.name(),
+                        "--execute");
         reset(side.topic(), group, List.of("--to-earliest", "--broker", a.name()));
         awaitOffset(a, side.topic(), group, 0);
         Tidemark.awaitValue("the offsets on b", () -> b.admin().offsets(side.topic(), group), Map.of());
@@ -228,7 +237,8 @@ final class StaticTopic {
 
     private void send(Broker broker, int count) throws IOException {
         for (int i = 0; i < count; i++) {
-            broker.admin().send(side.topic(), 0, Map.of(), String.valueOf(sent++).getBytes(UTF_8));
+            broker.admin()
+                    .send(side.topic(), 0, Map.of(), String.valueOf(sent++).getBytes(UTF_8));
         }
         broker.awaitDispatched();
     }

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
 final class ChaosCommand implements Callable<Integer> {
 
     private static final List<Distribution> RELEASES =
-            List.of(Distribution.V4_9, Distribution.V5_1, Distribution.V5_3, Distribution.V5_5);
+            List.of(Distribution.V4_9, Distribution.V5_1, Distribution.V5_3, Distribution.V5_5, Distribution.V5_5_1);
 
     private final PrintWriter out;
 

@@ -24,10 +24,12 @@ public enum Distribution {
     V5_1("server", "rocketmq51.version"),
     /** Broker, name server and controller. */
     V5_3("server", "rocketmq53.version"),
+    /** Broker, name server and controller of 5.5.0, whose slaves fail to copy their master's offsets. */
+    V5_5("server", "rocketmq550.version"),
     /** Broker, name server and controller. */
-    V5_5("server", "rocketmq.version"),
+    V5_5_1("server", "rocketmq.version"),
     /** Proxy and broker. */
-    PROXY("proxy", "rocketmq.version"),
+    PROXY("proxy", "rocketmq550.version"),
     GRPC_CLIENT("grpc-client", "rocketmq-client-java.version");
 
     private final String profile;

@@ -47,7 +47,7 @@ public final class Stage implements AutoCloseable {
         this.report = report;
     }
 
-    /** Starts Tidemark and a name server of the newest release, and waits for both. */
+    /** Starts Tidemark and a name server of RocketMQ 5.5.0, and waits for both. */
     public void start(int tidemarkNodes) throws IOException {
         start(tidemarkNodes, Distribution.V5_5, Map.of());
     }

@@ -59,7 +59,7 @@ public final class Trial {
         return side.stage().report();
     }
 
-    /** Installs a broker of the newest release without starting it. */
+    /** Installs a broker of RocketMQ 5.5.0 without starting it. */
     public Broker install(String instance) throws IOException {
         return side.broker(instance, Distribution.V5_5, JavaRuntime.current());
     }
