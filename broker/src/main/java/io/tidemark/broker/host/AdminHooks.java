@@ -13,6 +13,7 @@ import io.tidemark.broker.wire.AdminCommand.Kind;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -196,45 +197,55 @@ final class AdminHooks {
     }
 
     @Nullable
-    RemotingCommand deleteGroup(Exchange exchange) throws Exception {
-        String group = exchange.field("groupName");
-        Predicate<String> ofGroup = row -> RowNames.group(row).equals(group);
-        Set<String> deleted = rows(ofGroup).collect(Collectors.toCollection(HashSet::new));
+    RemotingCommand deleteGroups(Exchange exchange, DeleteRequest groups) throws Exception {
+        Predicate<String> ofGroups = row -> groups.names.contains(RowNames.group(row));
+        Map<String, List<String>> rowsByGroup = rows(ofGroups).collect(Collectors.groupingBy(RowNames::group));
         RemotingCommand response =
-                delete(exchange, Kind.DELETE, group, "group deleted at the broker", ofGroup, Exchange::process);
-        deleted.removeIf(offsets.rows()::containsKey);
-        if (!deleted.isEmpty()
-                || (Exchange.succeeded(response) && Boolean.parseBoolean(exchange.field("cleanOffset")))) {
-            replicator.deletedGroup(group, deleted);
+                delete(exchange, Kind.DELETE, groups, "group deleted at the broker", ofGroups, Exchange::process);
+        for (String group : groups.names) {
+            Set<String> deleted = new HashSet<>(rowsByGroup.getOrDefault(group, Collections.emptyList()));
+            deleted.removeIf(offsets.rows()::containsKey);
+            if (!deleted.isEmpty() || (Exchange.succeeded(response) && groups.cleansOffsets)) {
+                replicator.deletedGroup(group, deleted);
+            }
         }
         return response;
     }
 
-    /** Removes a deleted topic's offsets. RocketMQ 4.9 keeps them, and a new topic of that name would start at them. */
+    /** Removes the offsets of deleted topics. RocketMQ 4.9 keeps them, and a new topic of the same name would start at them. */
     @Nullable
-    RemotingCommand deleteTopic(Exchange exchange) throws Exception {
-        String topic = exchange.field("topic");
-        Predicate<String> ofTopic = row -> RowNames.topic(row).equals(topic);
+    RemotingCommand deleteTopics(Exchange exchange, DeleteRequest topics) throws Exception {
         // The broker also deletes the retry topics of POP, whose names end with the topic's.
-        Predicate<String> affected = ofTopic.or(row -> row.startsWith("%RETRY%") && row.contains(topic + '@'));
+        Predicate<String> affected = row -> topics.names.contains(RowNames.topic(row))
+                || (row.startsWith("%RETRY%") && topics.names.stream().anyMatch(topic -> row.contains(topic + '@')));
+        Set<String> deleted =
+                topics.names.stream().filter(this::hasTopic).collect(Collectors.toCollection(HashSet::new));
         RemotingCommand response =
-                delete(exchange, Kind.REWIND, topic, "topic deleted at the broker", affected, same -> {
+                delete(exchange, Kind.REWIND, topics, "topic deleted at the broker", affected, same -> {
                     RemotingCommand stock = exchange.process();
-                    if (Exchange.succeeded(stock) && !replicator.observes()) {
-                        rows(ofTopic).forEach(offsets::remove);
+                    if (Exchange.succeeded(stock)) {
+                        deleted.addAll(topics.names);
+                    } else {
+                        // A request can fail after it has deleted some topics.
+                        deleted.removeIf(this::hasTopic);
+                    }
+                    if (!replicator.observes()) {
+                        rows(row -> deleted.contains(RowNames.topic(row))).forEach(offsets::remove);
                     }
                     return stock;
                 });
-        if (Exchange.succeeded(response)) {
-            replicator.deletedTopic(topic);
-        }
+        deleted.forEach(replicator::deletedTopic);
         return response;
+    }
+
+    private boolean hasTopic(String topic) {
+        return controller.getTopicConfigManager().selectTopicConfig(topic) != null;
     }
 
     private @Nullable RemotingCommand delete(
             Exchange exchange,
             Kind kind,
-            String subject,
+            DeleteRequest subject,
             String reason,
             Predicate<String> affected,
             Exchange.Handler handler)
@@ -243,7 +254,8 @@ final class AdminHooks {
             Map<String, Map<Integer, Long>> deleted = copy(affected);
             RemotingCommand response = handler.handle(exchange);
             deleted.keySet().removeIf(offsets.rows()::containsKey);
-            AdminCommand command = session(exchange).continued(kind, subject, reason, deleted.keySet());
+            AdminCommand command =
+                    session(exchange).continued(kind, subject.names.toString(), reason, deleted.keySet());
             deleted.forEach((row, before) -> {
                 request.replaced(command, row, before, emptyMap());
                 replicator.resetsInFlight().remove(row);

@@ -31,6 +31,8 @@ final class RequestHooks {
     private static final int DELETE_TOPIC_IN_BROKER = 215;
     private static final int INVOKE_BROKER_TO_RESET_OFFSET = 222;
     private static final int CLONE_GROUP_OFFSET = 314;
+    private static final int DELETE_TOPIC_IN_BROKER_LIST = 5_002;
+    private static final int DELETE_SUBSCRIPTION_GROUP_LIST = 5_003;
     private static final int POP_MESSAGE = 200_050;
 
     private final BrokerController controller;
@@ -85,8 +87,20 @@ final class RequestHooks {
         handlers.put(GET_CONSUME_STATS, admin::consumeStats);
         handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
         handlers.put(CLONE_GROUP_OFFSET, admin::cloneGroup);
-        handlers.put(DELETE_SUBSCRIPTIONGROUP, admin::deleteGroup);
-        handlers.put(DELETE_TOPIC_IN_BROKER, admin::deleteTopic);
+        handlers.put(
+                DELETE_SUBSCRIPTIONGROUP,
+                exchange -> admin.deleteGroups(exchange, DeleteRequest.ofHeader(exchange, "groupName")));
+        handlers.put(
+                DELETE_TOPIC_IN_BROKER,
+                exchange -> admin.deleteTopics(exchange, DeleteRequest.ofHeader(exchange, "topic")));
+        handlers.put(
+                DELETE_SUBSCRIPTION_GROUP_LIST,
+                exchange -> admin.deleteGroups(
+                        exchange, DeleteRequest.ofBody(exchange.request.getBody(), "groupNameList")));
+        handlers.put(
+                DELETE_TOPIC_IN_BROKER_LIST,
+                exchange ->
+                        admin.deleteTopics(exchange, DeleteRequest.ofBody(exchange.request.getBody(), "topicList")));
         return handlers;
     }
 

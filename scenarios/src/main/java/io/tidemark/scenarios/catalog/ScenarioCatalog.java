@@ -36,6 +36,7 @@ public final class ScenarioCatalog {
         all.add(new Redelivery(Protocol.GRPC));
         all.addAll(ClientScenarios.all());
         all.add(StaticTopic.scenario());
+        all.add(new BatchDeletes());
         all.add(new StoreFaults());
         all.add(new TidemarkOutage());
         all.addAll(LagScenario.all());
