@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
                 + "offsets every 100 ms, and of one with the plug-in. Each kill takes about a minute on each broker.")
 final class DuplicatesCommand implements Callable<Integer> {
 
-    private static final String FAILURES = "controller, delayed, slave, restart, power-cut, partition, "
+    private static final String FAILURES = "controller, all-ack, delayed, slave, restart, power-cut, partition, "
             + "surviving-push, surviving-pop or surviving-delayed";
 
     private final PrintWriter out;

@@ -16,6 +16,7 @@ import org.apache.rocketmq.client.exception.MQClientException;
 /** The failures that are measured. All use RocketMQ 5.3, because a 5.5.0 slave fails to copy its master's offsets. */
 public enum Failure {
     CONTROLLER("controller", "controller switch-over"),
+    ALL_ACK("all-ack", "controller switch-over, allAckInSyncStateSet"),
     DELAYED("delayed", "controller switch-over, delayed messages"),
     SLAVE("slave", "master dies, consumers read its slave"),
     RESTART("restart", "restart of a single broker"),
@@ -69,6 +70,9 @@ public enum Failure {
         Protocol protocol = this == SURVIVING_POP ? Protocol.POP : Protocol.PULL;
         if (protocol == Protocol.POP) {
             members.forEach(member -> member.set("timerWheelEnable", true));
+        }
+        if (this == ALL_ACK) {
+            members.forEach(member -> member.set("allAckInSyncStateSet", true));
         }
         Fault kill = consumerSurvives() ? Fault.KILL_MASTER : Fault.KILL_BOTH;
         Fault fault = this == PARTITION ? new Partition(side, (Replication.Controller) replication, members) : kill;
