@@ -1,6 +1,12 @@
 package io.tidemark.scenarios.cli;
 
 import io.tidemark.scenarios.cost.CostBenchmark;
+import io.tidemark.failover.report.Machine;
+import io.tidemark.scenarios.cost.ModerateRateBenchmark;
+import io.tidemark.scenarios.run.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Parameters;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
 import java.io.IOException;
@@ -20,19 +26,32 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cost",
         mixinStandardHelpOptions = true,
-        description = "Measures what the plug-in costs a broker that has 100,000 positions. Needs Linux.")
+        description = "Measures what the plug-in costs a broker: disk writes and send latency at a moderate rate in three "
+                + "deployments, and throughput at full load with 100,000 positions. Needs Linux.")
 final class CostCommand implements Callable<Integer> {
+
+    private static final String PARTS = "single, slave, controller or full-load";
 
     private final PrintWriter out;
 
     @Spec
     private @Nullable CommandSpec spec;
 
+    @Parameters(paramLabel = "PART", description = PARTS + " (default: all).")
+    private List<String> names = new ArrayList<>();
+
+    @Option(
+            names = "--moderate-seconds",
+            paramLabel = "T",
+            defaultValue = "40",
+            description = "Time for which each deployment is measured at the moderate rate (default: ${DEFAULT-VALUE}).")
+    private int moderateSeconds;
+
     @Option(
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "10",
-            description = "Pairs of rounds, after two pairs to warm up (default: ${DEFAULT-VALUE}).")
+            description = "Pairs of rounds at full load, after two pairs to warm up (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
@@ -45,7 +64,7 @@ final class CostCommand implements Callable<Integer> {
 
     @Option(
             names = "--slaves",
-            description = "Give each broker a slave, and also show the CPU time of the plug-in's threads there.")
+            description = "At full load, give each broker a slave, and also show the CPU time of the plug-in's threads there.")
     private boolean slaves;
 
     @Mixin
@@ -57,13 +76,37 @@ final class CostCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (rounds < 1 || seconds < 1) {
-            throw new ParameterException(
-                    Objects.requireNonNull(spec).commandLine(),
-                    "--rounds=" + rounds + " --seconds=" + seconds + ", expected at least 1 for each");
+        if (rounds < 1 || seconds < 1 || moderateSeconds < 1) {
+            throw usageError("--rounds=" + rounds + " --seconds=" + seconds + " --moderate-seconds=" + moderateSeconds
+                    + ", expected at least 1 for each");
         }
-        Runner.Result result = new Runner(directory.path(), new Options(1, false), out)
-                .run(new CostBenchmark(rounds, Duration.ofSeconds(seconds), slaves));
-        return result.verdict() == Runner.Verdict.PASSED ? 0 : 1;
+        List<Scenario> parts = names.isEmpty() ? parts() : names.stream().map(this::part).toList();
+        out.printf("commit %s, %s%n", Machine.commit(), Machine.description());
+        Runner runner = new Runner(directory.path(), new Options(1, false), out);
+        boolean passed = true;
+        for (Scenario part : parts) {
+            passed &= runner.run(part).verdict() == Runner.Verdict.PASSED;
+        }
+        return passed ? 0 : 1;
+    }
+
+    private List<Scenario> parts() {
+        List<Scenario> parts = new ArrayList<>();
+        for (ModerateRateBenchmark.Deployment deployment : ModerateRateBenchmark.Deployment.values()) {
+            parts.add(new ModerateRateBenchmark(deployment, Duration.ofSeconds(moderateSeconds)));
+        }
+        parts.add(new CostBenchmark(rounds, Duration.ofSeconds(seconds), slaves));
+        return parts;
+    }
+
+    private Scenario part(String name) {
+        return parts().stream()
+                .filter(part -> part.name().equals(name))
+                .findAny()
+                .orElseThrow(() -> usageError("there is no part " + name + "; expected " + PARTS));
+    }
+
+    private ParameterException usageError(String message) {
+        return new ParameterException(Objects.requireNonNull(spec).commandLine(), message);
     }
 }

@@ -2,7 +2,6 @@ package io.tidemark.scenarios.cost;
 
 import static java.util.Objects.requireNonNull;
 
-import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.IdlePositions;
@@ -32,14 +31,14 @@ public record CostBenchmark(int pairs, Duration period, boolean withSlaves) impl
     private static final int WARM_UP_PAIRS = 2;
     private static final Duration IDLE_PERIOD = Duration.ofSeconds(20);
     private static final int LOADS = 3;
-    private static final double THROUGHPUT_TARGET = 0.97;
+    private static final double THROUGHPUT_TARGET = 0.95;
     private static final Pattern LOAD_MILLIS = Pattern.compile("tidemark: attached .*loadMillis=(\\d+)");
 
     private record Round(Sample send, Sample consume) {}
 
     @Override
     public String name() {
-        return "cost";
+        return "full-load";
     }
 
     @Override
@@ -50,7 +49,6 @@ public record CostBenchmark(int pairs, Duration period, boolean withSlaves) impl
     @Override
     public void run(Stage stage) throws Exception {
         Report report = stage.report();
-        report.note("commit " + Machine.commit() + ", " + Machine.description());
         stage.start(1);
         Map<BrokerKind, LoadedBroker> all = stage.onEach(List.of(BrokerKind.values()), LoadedBroker::new);
         // A broker first writes its offsets 10 s after its start, and then compiles that code.

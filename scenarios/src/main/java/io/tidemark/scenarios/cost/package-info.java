@@ -1,4 +1,4 @@
-/** The benchmark of what the plug-in costs a broker in throughput, CPU time and startup time. */
+/** The benchmarks of what the plug-in costs a broker in disk writes, latency, throughput, CPU time and startup time. */
 @NullMarked
 package io.tidemark.scenarios.cost;
 
