@@ -2,6 +2,7 @@ package io.tidemark.broker.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.broker.sync.port.JournalFile;
 import io.tidemark.broker.sync.port.SavedFile;
 import io.tidemark.broker.sync.port.StoreFiles;
 import java.io.File;
@@ -21,6 +22,7 @@ final class RocketMqFiles implements StoreFiles {
     private final Path record;
     private final SavedFile offsetFile;
     private final SavedFile delayFile;
+    private final JournalFile standbyFile;
     private final String recordAtStart;
     private final boolean recordFollowsLastStart;
 
@@ -69,6 +71,7 @@ final class RocketMqFiles implements StoreFiles {
         this.record = storeDirectory.resolve("tidemark.started");
         this.offsetFile = offsetFile == null ? new LockFile(lock) : new ConfigFile(offsetFile, forcesSaves);
         this.delayFile = new ConfigFile(delayFile, forcesSaves);
+        this.standbyFile = new StandbyFile(storeDirectory);
         this.recordAtStart = readRecord(record);
         // The lock file is created when the store is loaded, but stays empty until the first start.
         this.recordFollowsLastStart =
@@ -98,6 +101,11 @@ final class RocketMqFiles implements StoreFiles {
     @Override
     public SavedFile delayFile() {
         return delayFile;
+    }
+
+    @Override
+    public JournalFile standbyFile() {
+        return standbyFile;
     }
 
     @Override

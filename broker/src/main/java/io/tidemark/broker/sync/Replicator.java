@@ -3,6 +3,7 @@ package io.tidemark.broker.sync;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
+import io.tidemark.broker.sync.journal.StandbyJournal;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
@@ -26,7 +27,6 @@ import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.sync.term.Term;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Tidemark;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -56,15 +56,14 @@ public final class Replicator {
     private final AttachWait attachWait;
     private final Gate gate;
     private final boolean strict;
-    private final Status starting = new Status(Status.State.LOADING, 0);
+    private final EarlyNotices earlyNotices;
+    private final StandbyJournal journal;
     /** Terms that have been replaced and must still be finished. */
     private final Queue<Term> ended = new ConcurrentLinkedQueue<>();
 
     /** The term for {@link #role}, or null if that role needs none. */
     private volatile @Nullable Term term;
 
-    /** The connection that sends notices while there is no term. A new role closes it, so that its term starts at once. */
-    private volatile @Nullable Tidemark noticeConnection;
     /** Whether the broker has locked its store and has had a role. */
     private volatile boolean started;
 
@@ -82,7 +81,7 @@ public final class Replicator {
     // The following fields are guarded by this replicator.
     private Role role = Role.STARTING;
 
-    /** The standby that the next master starts from. It outlasts the moments between two roles. */
+    /** The standby that the next term starts from. It outlasts the moments between two roles. */
     private @Nullable Standby standby;
 
     /** The lineage of the last standby state. */
@@ -107,6 +106,9 @@ public final class Replicator {
         this.attachWait = new AttachWait(context, strict);
         this.gate = attachWait.gate;
         this.reportedNanos = context.nanos();
+        this.earlyNotices = new EarlyNotices(context);
+        this.journal = new StandbyJournal(context);
+        this.standby = journal.restore();
     }
 
     /**
@@ -322,7 +324,7 @@ public final class Replicator {
 
     private Status status() {
         Term current = term;
-        return current == null ? starting : current.status();
+        return current == null ? earlyNotices.status : current.status();
     }
 
     private Status.State state() {
@@ -403,16 +405,13 @@ public final class Replicator {
         if (!now.equals(Role.STARTING)) {
             acceptCopy();
             term = now.equals(Role.SLAVE)
-                    ? new SlaveTerm(context)
+                    ? new SlaveTerm(context, standby)
                     : new MasterTerm(
                             context, now, now.equals(role) ? context.log.end() : context.broker.takeCut(), standby);
             standby = null;
         }
         role = now;
-        Tidemark sending = noticeConnection;
-        if (sending != null) {
-            sending.close();
-        }
+        earlyNotices.abort();
     }
 
     /**
@@ -455,7 +454,7 @@ public final class Replicator {
                 old.finish(false);
             }
             long pauseMillis =
-                    current == null ? stepWithoutRole() : current.equals(term) ? current.step() : POLL_MILLIS;
+                    current == null ? earlyNotices.step(() -> term != null) : current.equals(term) ? current.step() : POLL_MILLIS;
             stepFailed = false;
             return pauseMillis;
         } catch (RuntimeException | Error e) {
@@ -478,7 +477,15 @@ public final class Replicator {
                 prefetched = true;
                 offer(Prefetch.read(context));
             }
-            return current instanceof SlaveTerm ? ((SlaveTerm) current).follow() : 10 * POLL_MILLIS;
+            if (current instanceof SlaveTerm) {
+                long pauseMillis = ((SlaveTerm) current).follow();
+                journal.recordIfDue(((SlaveTerm) current).standby());
+                return pauseMillis;
+            }
+            if (current != null && current.standby() == null) {
+                journal.discard();
+            }
+            return 10 * POLL_MILLIS;
         } catch (RuntimeException | Error e) {
             failed(e);
             return RETRY_MILLIS;
@@ -486,25 +493,8 @@ public final class Replicator {
     }
 
     private synchronized void offer(@Nullable Standby first) {
-        if (!started) {
+        if (!started && first != null) {
             standby = first;
-        }
-    }
-
-    private long stepWithoutRole() {
-        if (!context.notices.hasUnsent()) {
-            return POLL_MILLIS;
-        }
-        try (Tidemark tidemark = context.connect()) {
-            noticeConnection = tidemark;
-            if (term == null) {
-                context.notices.send(tidemark);
-            }
-            starting.cause = "";
-            return POLL_MILLIS;
-        } catch (IOException e) {
-            starting.cause = String.valueOf(e.getMessage());
-            return 20 * POLL_MILLIS;
         }
     }
 
@@ -548,6 +538,9 @@ public final class Replicator {
         Term last = term;
         if (last != null) {
             last.finish(true);
+        }
+        if (last instanceof SlaveTerm) {
+            journal.record(((SlaveTerm) last).standby());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.sync.port.JournalFile;
 import io.tidemark.broker.sync.port.SavedFile;
 import io.tidemark.broker.sync.port.StoreFiles;
 import java.util.Objects;
@@ -75,6 +76,11 @@ final class SimulatedFiles implements StoreFiles {
     @Override
     public SavedFile delayFile() {
         return delayFile;
+    }
+
+    @Override
+    public JournalFile standbyFile() {
+        return store.standbyFile;
     }
 
     @Override

@@ -1,11 +1,12 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.sync.MemoryJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A broker's directory: its log, its offset files and the plug-in's record. The saved tables are never modified. */
+/** A broker's directory: its log, its offset files and the plug-in's files. The saved tables are never modified. */
 final class Store {
     List<Message> log = new ArrayList<>();
     /** The number of messages that have left the broker's memory. */
@@ -31,6 +32,12 @@ final class Store {
     /** The digest of the file as a broker last saved it. */
     long savedDigest;
 
+    final MemoryJournal standbyFile = new MemoryJournal();
+
+    /** What the oracle expects of {@link #standbyFile}. A copy of the store owes nothing. */
+    @Nullable
+    SavedStandby standby;
+
     String record = "";
     boolean recordFollowsLastStart = true;
     /** Whether a broker may have been master on this store since the last merge, as far as the next one can tell. */
@@ -45,6 +52,7 @@ final class Store {
         copy.delayFile = delayFile;
         copy.delayBackup = delayBackup;
         copy.savedDigest = savedDigest;
+        copy.standbyFile.set(standbyFile.read());
         copy.record = record;
         copy.recordFollowsLastStart = recordFollowsLastStart;
         copy.ranUnmerged = ranUnmerged;

@@ -21,6 +21,7 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
     final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();
     final Set<String> pendingResets = ConcurrentHashMap.newKeySet();
     final FakeDelayLevels delayLevels = new FakeDelayLevels();
+    final MemoryJournal standbyFile = new MemoryJournal();
 
     volatile Mode mode = Mode.FULL;
     volatile Role role = Role.master(0);
@@ -164,6 +165,11 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
     @Override
     public long pollSaved() {
         return saves ? 1 : usesRocksDb && record.isEmpty() ? fileDigest : MISSING;
+    }
+
+    @Override
+    public MemoryJournal standbyFile() {
+        return standbyFile;
     }
 
     @Override

@@ -68,11 +68,11 @@ abstract class TermFixture {
             this(broker, contextOf(broker), null);
         }
 
-        private Running(FakeBroker broker, Context context, @Nullable Standby standby) {
+        Running(FakeBroker broker, Context context, @Nullable Standby standby) {
             this.broker = broker;
             this.context = context;
             this.term = broker.role.equals(Role.SLAVE)
-                    ? new SlaveTerm(context)
+                    ? new SlaveTerm(context, standby)
                     : new MasterTerm(context, broker.role, broker.takeCut(), standby);
             started.add(this);
         }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Feeds a standby directly. */
 class WitnessTest extends RulesFixture {
-    private final Standby standby = new Standby(context);
+    private final Standby standby = new Standby(context, null);
     private final Witness witness = standby.witness;
 
     private static StoredState state(long token, long branch, long mark, long stamp, long position, Row... rows) {

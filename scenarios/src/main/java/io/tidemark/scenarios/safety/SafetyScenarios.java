@@ -21,6 +21,7 @@ public final class SafetyScenarios {
                         Resets.all(),
                         BrokerVariants.all(),
                         SlaveFaults.all(),
+                        RestartedSlave.all(),
                         MixedReleases.all())
                 .<Scenario>flatMap(List::stream)
                 .toList();

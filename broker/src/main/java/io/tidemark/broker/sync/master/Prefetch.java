@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Prefetch {
     private Prefetch() {}
 
-    /** Returns a standby with the offsets that a silent master at another address has left, or null. */
+    /** Returns a standby with the offsets that a silent master at another address has left, if the log proves them, or null. */
     public static @Nullable Standby read(Context context) {
         try (Tidemark tidemark = context.connect()) {
             Claim claim = tidemark.describeClaim();
@@ -23,10 +23,10 @@ public final class Prefetch {
                     claim.idleMillis >= ClaimAcquirer.DEAD_MILLIS && !claim.owner.equals(context.broker.address());
             StoredState state =
                     isOrphaned && !context.observes && claim.epoch == 0 ? StoredState.read(tidemark, claim) : null;
-            if (state == null) {
+            if (state == null || !Standby.isProven(state, context.log)) {
                 return null;
             }
-            Standby standby = new Standby(context);
+            Standby standby = new Standby(context, null);
             standby.receive(state, true);
             return standby;
         } catch (IOException e) {

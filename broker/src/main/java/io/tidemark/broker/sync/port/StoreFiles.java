@@ -19,6 +19,9 @@ public interface StoreFiles {
     /** Whether the record was written after the broker's previous start. Compares file times. */
     boolean recordFollowsLastStart();
 
+    /** Returns the file that keeps a slave's standby state. Another thread may use it. */
+    JournalFile standbyFile();
+
     /** Replaces the record, and forces it to disk. */
     void writeRecord(String text) throws IOException;
 }

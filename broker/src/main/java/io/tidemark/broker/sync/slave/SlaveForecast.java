@@ -36,8 +36,8 @@ final class SlaveForecast {
                         context.evidence(newest), standby.witness, context::ownOffset, Collections.emptyList());
             } else if (state != null) {
                 rehearsal.setBehindMillis(behindMillis);
-                // Without epochs, an operator promotes a slave by restarting it, and it then forgets what it has
-                // witnessed.
+                // Without epochs, an operator promotes a slave by restarting it, and it then keeps its state, but
+                // forgets what it has witnessed.
                 Witness witness = newest.epoch == 0 ? new Witness() : standby.witness;
                 rehearsal.compare(context.evidence(state.claim), witness, context::ownOffset, state.rows.values());
                 standby.unprovenRows()

@@ -190,7 +190,7 @@ final class SlaveQueries {
         unconfirmed(query);
         query.offset = servedOffset(query);
         unchecked.offer(query);
-        if (standby.state() == null) {
+        if (!standby.hasFollowed()) {
             // By the time that Tidemark responds, a new master may have overwritten the offsets to compare with.
             context.notices.raise(Notice.LATE_LOAD, "row=" + query.row + " slave=" + context.broker.address());
         }

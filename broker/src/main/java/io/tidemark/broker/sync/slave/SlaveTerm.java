@@ -70,12 +70,13 @@ public final class SlaveTerm implements Term {
     private long claimChangedNanos;
     private long checkedNanos;
 
-    public SlaveTerm(Context context) {
+    /** @param earlier the standby of an earlier term or process, whose state serves until the log proves a newer one */
+    public SlaveTerm(Context context, @Nullable Standby earlier) {
         this.context = context;
         this.tidemark = context.connect();
         this.skipped = new SkippedPositions(context.logger, context.notices);
         this.served = new ServedOffsets(context);
-        this.standby = new Standby(context);
+        this.standby = new Standby(context, earlier == null ? null : earlier.state());
         this.follower = new Follower(context, standby);
         this.queries = new SlaveQueries(context, standby, served);
         this.copies = new MasterCopies(context, standby);

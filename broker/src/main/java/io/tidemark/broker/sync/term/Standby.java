@@ -6,6 +6,7 @@ import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
+import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Row;
@@ -44,6 +45,12 @@ public final class Standby {
     private @Nullable StoredState state;
     private boolean closed;
 
+    /** Whether {@link #state} has come from Tidemark in this term. The table may have changed unseen since an earlier one. */
+    private boolean followed;
+
+    /** The rows that have changed since {@link #takeUnrecorded}; null if the state has not changed. */
+    private @Nullable Map<String, Row> unrecorded;
+
     /** How often the state's mark has advanced. */
     private long marks;
 
@@ -80,8 +87,10 @@ public final class Standby {
         }
     }
 
-    public Standby(Context context) {
+    /** @param earlier a state from before this term, or null */
+    public Standby(Context context, @Nullable StoredState earlier) {
         this.context = context;
+        this.state = earlier == null ? null : earlier.withRows(new HashMap<>(earlier.rows));
         this.sampledNanos = context.nanos();
         this.grewNanos = sampledNanos;
     }
@@ -117,6 +126,26 @@ public final class Standby {
     public synchronized @Nullable StoredState state() {
         adoptProven();
         return state;
+    }
+
+    /** Whether there is a state that has come from Tidemark in this term. */
+    public synchronized boolean hasFollowed() {
+        adoptProven();
+        return followed;
+    }
+
+    /**
+     * Returns the state with the rows that have changed since the last call, or null if nothing has. A row without positions was deleted.
+     *
+     * @param whole whether to return a copy of all rows instead, even if none has changed
+     */
+    public synchronized @Nullable StoredState takeUnrecorded(boolean whole) {
+        Map<String, Row> changed = unrecorded;
+        unrecorded = null;
+        if (state != null && whole) {
+            return state.withRows(new HashMap<>(state.rows));
+        }
+        return state == null || changed == null ? null : state.withRows(changed);
     }
 
     /** Returns the claim of the newest change, proven or not; null before the first. */
@@ -180,7 +209,7 @@ public final class Standby {
 
     private void adoptProven() {
         int proven = waiting.size();
-        for (Iterator<Change> newest = waiting.descendingIterator(); newest.hasNext() && !isProven(newest.next()); ) {
+        for (Iterator<Change> newest = waiting.descendingIterator(); newest.hasNext() && !isProven(newest.next().to, context.log); ) {
             proven--;
         }
         for (; proven > 0; proven--) {
@@ -190,17 +219,18 @@ public final class Standby {
         }
     }
 
-    private boolean isProven(Change change) {
-        List<Checkpoint> checkpoints = change.to.lineage.checkpoints;
+    /** Whether a log has all that a state depends on. */
+    public static boolean isProven(StoredState state, MessageLog log) {
+        List<Checkpoint> checkpoints = state.lineage.checkpoints;
         return !checkpoints.isEmpty()
                 && checkpoints.get(0).position > 0
-                && checkpoints.get(0).isIn(context.log, context.log.end());
+                && checkpoints.get(0).isIn(log, log.end());
     }
 
     private void adopt(Change change) {
-        StoredState before = state;
+        StoredState before = followed ? state : null;
         StoredState after = change.to;
-        Map<String, Row> rows = before == null ? new HashMap<>() : before.rows;
+        Map<String, Row> rows = state == null ? new HashMap<>() : state.rows;
         if (change.isWhole) {
             rows.keySet().forEach(name -> after.rows.computeIfAbsent(name, Rows::deleted));
         }
@@ -211,14 +241,19 @@ public final class Standby {
             after.rows.forEach((name, row) -> witness.forgetDroppedResets(rows.get(name), row));
         }
         marks += before != null && after.claim.mark > before.claim.mark ? 1 : 0;
+        Map<String, Row> changed = unrecorded == null ? new HashMap<>() : unrecorded;
         after.rows.forEach((name, row) -> {
             // The old key would keep a second copy of the name alive.
-            rows.remove(name);
+            if (!row.equals(rows.remove(name))) {
+                changed.put(row.key(), row);
+            }
             if (row.size() > 0) {
                 rows.put(row.key(), row);
             }
         });
         state = after.withRows(rows);
+        unrecorded = changed;
+        followed = true;
     }
 
     /** A new master's first write can move offsets back that nobody has reset. */
