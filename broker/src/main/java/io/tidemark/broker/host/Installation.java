@@ -108,7 +108,8 @@ public final class Installation {
         version.warnIfUntested(logger);
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
         ConfiguredResets resets = new ConfiguredResets(controller, logger);
-        RocketMqBroker broker = new RocketMqBroker(controller, new StockOffsetTable(controller, resets), version, mode);
+        RocketMqBroker broker = new RocketMqBroker(
+                controller, new StockOffsetTable(controller, resets), version, mode, settings.flushIntervalMillis());
         ClusterGuard guard = new ClusterGuard(
                 settings,
                 brokerName,

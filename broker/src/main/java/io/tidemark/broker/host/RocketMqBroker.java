@@ -44,11 +44,16 @@ final class RocketMqBroker implements Broker {
     /** The end of the log before the ports opened; -1 once the log may have changed since, other than by this master. */
     private long endAtStart;
 
-    RocketMqBroker(BrokerController controller, StockOffsetTable offsets, RocketMqVersion version, Mode mode)
+    RocketMqBroker(
+            BrokerController controller,
+            StockOffsetTable offsets,
+            RocketMqVersion version,
+            Mode mode,
+            int flushIntervalMillis)
             throws IOException {
         this.controller = controller;
         this.offsets = offsets;
-        this.log = new RocketMqLog(controller, version);
+        this.log = new RocketMqLog(controller, version, flushIntervalMillis);
         Object scheduler = ReflectiveAccess.getIfPresent(controller, "getScheduleMessageService");
         this.delayLevels = new RocketMqDelayLevels(
                 scheduler != null ? scheduler : ReflectiveAccess.get(log.store(), "getScheduleMessageService"));

@@ -1,6 +1,7 @@
 package io.tidemark.broker.host;
 
 import io.tidemark.broker.sync.port.MessageLog;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,12 +47,18 @@ final class RocketMqLog implements MessageLog {
     private final @Nullable Object replication;
 
     private final boolean hasEpochs;
+
+    /** Returns the size of the controller's set of electable members, which includes the master. Null without a controller. */
+    private final ReflectiveAccess.@Nullable Call electableMembers;
+
+    private final int flushIntervalMillis;
     private final ReflectiveAccess.@Nullable Call wakeReplication;
     private final AtomicInteger slaves;
     private final AtomicLong slavePosition;
     private long nextFlushNanos = System.nanoTime();
 
-    RocketMqLog(BrokerController controller, RocketMqVersion version) {
+    RocketMqLog(BrokerController controller, RocketMqVersion version, int flushIntervalMillis) {
+        this.flushIntervalMillis = flushIntervalMillis;
         restartsQueues = version.restartsQueues();
         topics = topic -> controller.getTopicConfigManager().selectTopicConfig(topic) != null;
         Object mappings = ReflectiveAccess.getIfPresent(controller, "getTopicQueueMappingManager");
@@ -66,6 +73,9 @@ final class RocketMqLog implements MessageLog {
         files = (MappedFileQueue) ReflectiveAccess.field(store.getCommitLog(), "mappedFileQueue");
         replication = ReflectiveAccess.getIfPresent(store, "getHaService");
         hasEpochs = replication != null && ReflectiveAccess.optionalMethod(replication, "getEpochEntries") != null;
+        electableMembers = replication != null && hasEpochs
+                ? ReflectiveAccess.method(replication, "inSyncReplicasNums", long.class)
+                : null;
         wakeReplication = replication == null
                 ? null
                 : ReflectiveAccess.method(ReflectiveAccess.get(replication, "getWaitNotifyObject"), "wakeupAll");
@@ -117,6 +127,14 @@ final class RocketMqLog implements MessageLog {
     }
 
     @Override
+    public boolean hasSuccessor() {
+        return electableMembers != null
+                && !isWrittenByOthers()
+                && hasReplica()
+                && (Integer) Objects.requireNonNull(electableMembers.invoke(end())) > 1;
+    }
+
+    @Override
     public long replicatedEnd() {
         if (isWrittenByOthers()) {
             return end();
@@ -143,6 +161,13 @@ final class RocketMqLog implements MessageLog {
             flushIfDue();
         }
         return files.getFlushedWhere() >= position;
+    }
+
+    @Override
+    public int flushIntervalMillis() {
+        boolean forcesFlushes =
+                !config.isEnableDLegerCommitLog() && config.getFlushDiskType() == FlushDiskType.ASYNC_FLUSH;
+        return forcesFlushes ? flushIntervalMillis : 0;
     }
 
     /**

@@ -22,6 +22,9 @@ public final class PluginSettings {
     private static final int PORT_MAX = 65_535;
     private static final int TIMEOUT_MILLIS_MAX = 600_000;
 
+    /** A master publishes once a second in any case. */
+    private static final int FLUSH_INTERVAL_MILLIS_MAX = 1_000;
+
     /** A host name, an IPv4 address or an IPv6 address in brackets, and a port. */
     private static final Pattern HOST_PORT = Pattern.compile(
             "(?:([A-Za-z0-9._-]{1,255})|\\[([0-9A-Fa-f.:]{2,45}(?:%[A-Za-z0-9._-]{1,64})?)]):([0-9]{1,5})");
@@ -31,6 +34,7 @@ public final class PluginSettings {
     private final boolean strict;
     private final int attachTimeoutMillis;
     private final int requestTimeoutMillis;
+    private final int flushIntervalMillis;
     private final @Nullable Account account;
     private final @Nullable TlsSettings tls;
 
@@ -40,6 +44,7 @@ public final class PluginSettings {
         strict = values.flag(Setting.STRICT, false) && !observes;
         attachTimeoutMillis = values.millis(Setting.ATTACH_TIMEOUT_MILLIS, 2_000, 0, TIMEOUT_MILLIS_MAX);
         requestTimeoutMillis = values.millis(Setting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
+        flushIntervalMillis = values.millis(Setting.FLUSH_INTERVAL_MILLIS, 200, 0, FLUSH_INTERVAL_MILLIS_MAX);
         account = Account.of(values);
         tls = TlsSettings.of(values);
     }
@@ -152,6 +157,11 @@ public final class PluginSettings {
     /** Returns how long one request may take, including the connect and the TLS handshake. */
     public int requestTimeoutMillis() {
         return requestTimeoutMillis;
+    }
+
+    /** Returns how long offsets may wait after a forced flush of the log, before they force the next. */
+    public int flushIntervalMillis() {
+        return flushIntervalMillis;
     }
 
     /** Returns the account, or null if requests are unsigned. */

@@ -11,6 +11,7 @@ enum Setting {
     STRICT("strict"),
     ATTACH_TIMEOUT_MILLIS("attachTimeoutMillis"),
     REQUEST_TIMEOUT_MILLIS("requestTimeoutMillis"),
+    FLUSH_INTERVAL_MILLIS("flushIntervalMillis"),
     ACCOUNT("account"),
     SECRET_KEY("secretKey"),
     SECRET_KEY_FILE("secretKeyFile"),

@@ -453,8 +453,9 @@ public final class Replicator {
             for (Term old = ended.poll(); old != null; old = ended.poll()) {
                 old.finish(false);
             }
-            long pauseMillis =
-                    current == null ? earlyNotices.step(() -> term != null) : current.equals(term) ? current.step() : POLL_MILLIS;
+            long pauseMillis = current == null
+                    ? earlyNotices.step(() -> term != null)
+                    : current.equals(term) ? current.step() : POLL_MILLIS;
             stepFailed = false;
             return pauseMillis;
         } catch (RuntimeException | Error e) {

@@ -82,6 +82,7 @@ class PluginSettingsTest {
         assertThat(settings.strict()).isFalse();
         assertThat(settings.attachTimeoutMillis()).isEqualTo(2_000);
         assertThat(settings.requestTimeoutMillis()).isEqualTo(3_000);
+        assertThat(settings.flushIntervalMillis()).isEqualTo(200);
         assertThat(settings.account()).isNull();
         assertThat(settings.tls()).isNull();
     }
@@ -138,6 +139,7 @@ class PluginSettingsTest {
                     tidemarkMode=observer             | tidemarkMode: 'observer' is invalid, expected full or observe
                     tidemarkStrict=1                  | tidemarkStrict: '1' is invalid, expected true or false
                     tidemarkAttachTimeoutMillis=5s    | milliseconds from 0 to 600000
+                    tidemarkFlushIntervalMillis=1001  | milliseconds from 0 to 1000
                     tidemarkRequestTimeoutMillis=3    | milliseconds from 100 to 600000
                     tidemarkAccount=brokers           | set exactly one of tidemarkSecretKeyFile and tidemarkSecretKey
                     tidemarkSecretKey=hunter2         | tidemarkSecretKey is set, but tidemarkAccount is not

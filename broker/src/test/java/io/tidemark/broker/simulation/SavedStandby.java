@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param logEnd the end of the log that the moves may depend on
  * @param file the saved table, which must still be the same at the next start
  */
-record SavedStandby(Map<Position, Move> known, @Nullable Message logEnd, @Nullable Tables file) {
+record SavedStandby(
+        Map<Position, Move> known,
+        @Nullable Message logEnd,
+        @Nullable Tables file) {
 
     /** Records that a broker has ended. */
     static void ended(SimulatedBroker broker) {

@@ -5,6 +5,9 @@ import java.util.function.LongSupplier;
 
 /** The plug-in's view of a store's log. A log position counts messages. */
 final class SimulatedLog implements MessageLog {
+    /** The default of {@code tidemarkFlushIntervalMillis}. */
+    private static final int FLUSH_INTERVAL_MILLIS = 200;
+
     private final Store store;
     private final Setup setup;
     /** Supplies {@link #NONE} while no replica is connected. */
@@ -34,6 +37,16 @@ final class SimulatedLog implements MessageLog {
     @Override
     public boolean hasReplica() {
         return replicatedEnd.getAsLong() != NONE;
+    }
+
+    @Override
+    public boolean hasSuccessor() {
+        return setup.replication() == Setup.Replication.CONTROLLER && hasReplica();
+    }
+
+    @Override
+    public int flushIntervalMillis() {
+        return FLUSH_INTERVAL_MILLIS;
     }
 
     @Override

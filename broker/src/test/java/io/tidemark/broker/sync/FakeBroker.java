@@ -34,6 +34,11 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
 
     volatile boolean growsInElections;
     volatile boolean hasReplica;
+    volatile boolean hasSuccessor;
+    volatile int flushIntervalMillis;
+    /** The highest position that the plug-in has asked to be flushed. */
+    volatile long forcedEnd;
+
     volatile long replicatedEnd;
     volatile String cluster = "east";
     volatile boolean hasLocalPopRecords;
@@ -238,7 +243,18 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
 
     @Override
     public boolean isFlushed(long position) {
+        forcedEnd = Math.max(forcedEnd, position);
         return position <= safe;
+    }
+
+    @Override
+    public int flushIntervalMillis() {
+        return flushIntervalMillis;
+    }
+
+    @Override
+    public boolean hasSuccessor() {
+        return hasSuccessor;
     }
 
     @Override

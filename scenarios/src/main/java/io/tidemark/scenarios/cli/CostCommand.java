@@ -1,17 +1,16 @@
 package io.tidemark.scenarios.cli;
 
-import io.tidemark.scenarios.cost.CostBenchmark;
 import io.tidemark.failover.report.Machine;
+import io.tidemark.scenarios.cost.CostBenchmark;
 import io.tidemark.scenarios.cost.ModerateRateBenchmark;
-import io.tidemark.scenarios.run.Scenario;
-import java.util.ArrayList;
-import java.util.List;
-import picocli.CommandLine.Parameters;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
+import io.tidemark.scenarios.run.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +19,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code scenarios cost}. */
 @Command(
         name = "cost",
         mixinStandardHelpOptions = true,
-        description = "Measures what the plug-in costs a broker: disk writes and send latency at a moderate rate in three "
-                + "deployments, and throughput at full load with 100,000 positions. Needs Linux.")
+        description =
+                "Measures what the plug-in costs a broker: disk writes and send latency at a moderate rate in three "
+                        + "deployments, and throughput at full load with 100,000 positions. Needs Linux.")
 final class CostCommand implements Callable<Integer> {
 
     private static final String PARTS = "single, slave, controller or full-load";
@@ -44,7 +45,8 @@ final class CostCommand implements Callable<Integer> {
             names = "--moderate-seconds",
             paramLabel = "T",
             defaultValue = "40",
-            description = "Time for which each deployment is measured at the moderate rate (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Time for which each deployment is measured at the moderate rate (default: ${DEFAULT-VALUE}).")
     private int moderateSeconds;
 
     @Option(
@@ -64,7 +66,8 @@ final class CostCommand implements Callable<Integer> {
 
     @Option(
             names = "--slaves",
-            description = "At full load, give each broker a slave, and also show the CPU time of the plug-in's threads there.")
+            description =
+                    "At full load, give each broker a slave, and also show the CPU time of the plug-in's threads there.")
     private boolean slaves;
 
     @Mixin
@@ -80,7 +83,8 @@ final class CostCommand implements Callable<Integer> {
             throw usageError("--rounds=" + rounds + " --seconds=" + seconds + " --moderate-seconds=" + moderateSeconds
                     + ", expected at least 1 for each");
         }
-        List<Scenario> parts = names.isEmpty() ? parts() : names.stream().map(this::part).toList();
+        List<Scenario> parts =
+                names.isEmpty() ? parts() : names.stream().map(this::part).toList();
         out.printf("commit %s, %s%n", Machine.commit(), Machine.description());
         Runner runner = new Runner(directory.path(), new Options(1, false), out);
         boolean passed = true;

@@ -94,7 +94,8 @@ public record ModerateRateBenchmark(Deployment deployment, Duration period) impl
                 ? List.of(side.broker("broker", RELEASE, JavaRuntime.current()))
                 : replication.installMembers(side);
         for (Broker member : members) {
-            // How much a flush writes depends on how the kernel maps the file, so the files have RocketMQ's default sizes.
+            // How much a flush writes depends on how the kernel maps the file, so the files have RocketMQ's default
+            // sizes.
             member.unset("mappedFileSizeCommitLog");
             member.unset("mappedFileSizeConsumeQueue");
         }

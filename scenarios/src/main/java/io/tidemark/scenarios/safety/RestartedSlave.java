@@ -50,7 +50,8 @@ record RestartedSlave(Distribution release, Ending ending) implements SafetyScen
     @Override
     public Received run(Trial trial) throws Exception {
         Side side = trial.side();
-        Pair pair = Pair.install(side, release, release == Distribution.V4_9 ? JavaRuntime.find(8) : JavaRuntime.current());
+        Pair pair =
+                Pair.install(side, release, release == Distribution.V4_9 ? JavaRuntime.find(8) : JavaRuntime.current());
         Broker master = pair.master();
         Broker slave = pair.slave();
         Link replication = side.stage().own(new Link(master.replicationPort()));
@@ -78,7 +79,8 @@ record RestartedSlave(Distribution release, Ending ending) implements SafetyScen
         long end = master.admin().logEnd();
         master.kill();
         requireEqual("the slave lacks the message", slave.admin().logEnd() < end, true);
-        requireEqual("the slave has copied the last offsets", offsets(side, slave).containsValue(LATE), false);
+        requireEqual(
+                "the slave has copied the last offsets", offsets(side, slave).containsValue(LATE), false);
 
         end(slave);
         Replication.MasterAndSlave.promote(slave);

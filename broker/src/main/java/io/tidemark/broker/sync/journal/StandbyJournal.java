@@ -54,7 +54,8 @@ public final class StandbyJournal {
     public synchronized @Nullable Standby restore() {
         TableState table = context.mark.read();
         if (table.store != context.store.id() || table.isLost()) {
-            // The table was lost, edited or written without the plug-in, so nothing shows that the file is the later of the two.
+            // The table was lost, edited or written without the plug-in, so nothing shows that the file is the later of
+            // the two.
             return null;
         }
         List<StoredState> changes = new ArrayList<>();
@@ -100,7 +101,9 @@ public final class StandbyJournal {
             failing = false;
             dueNanos = context.nanos() + Math.min(written * PAUSE_NANOS_PER_BYTE, PAUSE_NANOS_MAX);
         } catch (IOException e) {
-            report("cannot write tidemark.standby; if this slave lags and is promoted by a restart, messages repeat", e);
+            report(
+                    "cannot write tidemark.standby; if this slave lags and is promoted by a restart, messages repeat",
+                    e);
         }
     }
 

@@ -19,6 +19,9 @@ public interface MessageLog {
     /** Whether a replica follows the log at the moment. */
     boolean hasReplica();
 
+    /** Whether a replica follows the log that a controller would elect if this master failed. */
+    boolean hasSuccessor();
+
     /** Returns the log position up to which a replica has the log, or had it when it was last connected. */
     long replicatedEnd();
 
@@ -27,6 +30,9 @@ public interface MessageLog {
 
     /** Whether the log up to a position is on disk. May flush the log, so it can block on the disk. */
     boolean isFlushed(long position);
+
+    /** Returns how long offsets may wait so that {@link #isFlushed} forces fewer flushes; 0 if it never forces one. */
+    int flushIntervalMillis();
 
     /** Whether the queues list every message before a log position. */
     boolean isDispatched(long position);

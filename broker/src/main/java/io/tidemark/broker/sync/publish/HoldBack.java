@@ -8,6 +8,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides when the log is safe up to a position: when it is on this broker's disk, and a replica that keeps up has it too. Either
  * broker can be the next master, and needs the {@code Checkpoint} to take the offsets. Not thread-safe.
+ *
+ * <p>A flush can write far more than the new messages, so flushes are rationed. Under a controller, a replica that keeps up stands in
+ * for the disk, because it is the next master. If this master loses power and returns before an election, it lacks the checkpoint,
+ * keeps its own offsets and reports that.
  */
 final class HoldBack {
     /** How long to wait for a replica. A synchronous commit must still have time to become durable. */
@@ -25,6 +29,9 @@ final class HoldBack {
     /** A running master checks at least once a second. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(4);
 
+    /** The first save after a commit may have read the table before it. */
+    private static final int SAVES_PER_COMMIT = 2;
+
     private enum Replica {
         /** There is no replica, or it has all that it was asked for. */
         CURRENT,
@@ -36,6 +43,9 @@ final class HoldBack {
 
     private final Context context;
     private long safePosition;
+
+    /** The highest position that was found to be on disk. */
+    private long flushedPosition;
 
     /** The highest position, up to {@link #safePosition}, that a replica is known to have had. */
     private long replicatedPosition;
@@ -52,8 +62,31 @@ final class HoldBack {
 
     private long probeNanos;
 
+    /** The store's count of saves from which its saved table has each synchronous commit. */
+    private long savesWithCommits;
+
+    /** Until when offsets wait, so that they share the next flush. */
+    private long pausedNanos;
+
     HoldBack(Context context) {
         this.context = context;
+        this.pausedNanos = context.nanos();
+    }
+
+    /**
+     * Whether the next batch should not be read yet. A batch that was read now and waited for its flush would be outdated when it is
+     * sent, and would delay a synchronous commit.
+     */
+    boolean isPaused() {
+        return context.nanos() - pausedNanos < 0;
+    }
+
+    /**
+     * Reports that a synchronous commit waits for the current batch. It must survive a power cut, so until the broker has saved it, no
+     * checkpoint is published that the disk lacks.
+     */
+    void commitWaits() {
+        savesWithCommits = context.store.saves() + SAVES_PER_COMMIT;
     }
 
     /** Returns the highest position that was found to be safe. */
@@ -70,16 +103,31 @@ final class HoldBack {
         long replicated = context.log.replicatedEnd();
         followReplica(position, replicated);
         // The flush comes first, so that it runs while the replica receives.
-        if (position > safePosition && isLocallySafe(position) && replica != Replica.AWAITED) {
+        boolean isLocallySafe = isLocallySafe(position);
+        if (position > safePosition && isLocallySafe && replica != Replica.AWAITED) {
             safePosition = position;
         }
         replicatedPosition = Math.max(replicatedPosition, Math.min(replicated, safePosition));
-        return position <= safePosition;
+        return isLocallySafe && position <= safePosition;
     }
 
     /** An observer may not flush the log. If a power cut takes its checkpoint, the next master keeps its own offsets. */
     private boolean isLocallySafe(long position) {
-        return context.observes ? context.log.end() >= position : context.log.isFlushed(position);
+        if (context.observes || replicaStandsIn()) {
+            return context.log.end() >= position;
+        }
+        if (position > flushedPosition) {
+            if (!context.log.isFlushed(position)) {
+                return false;
+            }
+            flushedPosition = position;
+            pausedNanos = context.nanos() + TimeUnit.MILLISECONDS.toNanos(context.log.flushIntervalMillis());
+        }
+        return true;
+    }
+
+    private boolean replicaStandsIn() {
+        return replica != Replica.STALLED && context.store.saves() >= savesWithCommits && context.log.hasSuccessor();
     }
 
     private void followReplica(long position, long replicated) {

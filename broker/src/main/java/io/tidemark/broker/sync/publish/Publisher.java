@@ -298,6 +298,9 @@ public final class Publisher {
             current.admin = admin;
             current.logPosition = context.log.writtenEnd();
         }
+        if (current != null && !current.waiters.isEmpty()) {
+            holdBack.commitWaits();
+        }
         if (current != null && holdBack.isSafe(current.logPosition)) {
             if (admin != null) {
                 return sendAhead(current, admin);
@@ -332,7 +335,8 @@ public final class Publisher {
 
     private @Nullable Batch scan(long now) {
         if (context.mark.sendable() == scannedMark
-                && now - scannedNanos < Math.max(SCAN_NANOS_MIN, tidemark.pauseMillis() * MILLIS)
+                && (holdBack.isPaused()
+                        || now - scannedNanos < Math.max(SCAN_NANOS_MIN, tidemark.pauseMillis() * MILLIS))
                 && !context.commits.isAwaited()) {
             return null;
         }

@@ -209,7 +209,8 @@ public final class Standby {
 
     private void adoptProven() {
         int proven = waiting.size();
-        for (Iterator<Change> newest = waiting.descendingIterator(); newest.hasNext() && !isProven(newest.next().to, context.log); ) {
+        for (Iterator<Change> newest = waiting.descendingIterator();
+                newest.hasNext() && !isProven(newest.next().to, context.log); ) {
             proven--;
         }
         for (; proven > 0; proven--) {
