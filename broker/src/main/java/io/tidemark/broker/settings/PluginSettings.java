@@ -44,7 +44,7 @@ public final class PluginSettings {
         strict = values.flag(Setting.STRICT, false) && !observes;
         attachTimeoutMillis = values.millis(Setting.ATTACH_TIMEOUT_MILLIS, 2_000, 0, TIMEOUT_MILLIS_MAX);
         requestTimeoutMillis = values.millis(Setting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
-        flushIntervalMillis = values.millis(Setting.FLUSH_INTERVAL_MILLIS, 200, 0, FLUSH_INTERVAL_MILLIS_MAX);
+        flushIntervalMillis = values.millis(Setting.FLUSH_INTERVAL_MILLIS, 250, 0, FLUSH_INTERVAL_MILLIS_MAX);
         account = Account.of(values);
         tls = TlsSettings.of(values);
     }

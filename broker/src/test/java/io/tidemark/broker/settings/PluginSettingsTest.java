@@ -82,7 +82,7 @@ class PluginSettingsTest {
         assertThat(settings.strict()).isFalse();
         assertThat(settings.attachTimeoutMillis()).isEqualTo(2_000);
         assertThat(settings.requestTimeoutMillis()).isEqualTo(3_000);
-        assertThat(settings.flushIntervalMillis()).isEqualTo(200);
+        assertThat(settings.flushIntervalMillis()).isEqualTo(250);
         assertThat(settings.account()).isNull();
         assertThat(settings.tls()).isNull();
     }

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /** The plug-in's view of a store's log. A log position counts messages. */
 final class SimulatedLog implements MessageLog {
-    /** The default of {@code tidemarkFlushIntervalMillis}. */
+    /** The default of {@code tidemarkFlushIntervalMillis}, rounded down to whole slices. */
     private static final int FLUSH_INTERVAL_MILLIS = 200;
 
     private final Store store;

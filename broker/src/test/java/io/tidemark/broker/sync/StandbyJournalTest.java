@@ -39,8 +39,8 @@ class StandbyJournalTest extends TermFixture {
 
     /** Publishes an offset that depends on ten more messages, which the slave gets. */
     private void publish(long offset) {
-        master.broker.end += 10;
-        slave.broker.end = master.broker.end;
+        slave.broker.end = master.broker.end + 10;
+        master.broker.end = slave.broker.end;
         master.broker.commit(ROW, 0, offset);
         runBoth();
     }
