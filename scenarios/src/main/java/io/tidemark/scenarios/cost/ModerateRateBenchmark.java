@@ -111,6 +111,7 @@ public record ModerateRateBenchmark(Deployment deployment, Duration period) impl
             brokers.addAll(replicas.others(brokers.get(0)));
             traffic = replicas.traffic(brokers.get(0));
         }
+        fillLog(brokers.get(0));
         traffic.consumer().start();
         side.meet();
         SteadyLoad.measure(brokers, side.topic(), WARM_UP);
@@ -123,6 +124,14 @@ public record ModerateRateBenchmark(Deployment deployment, Duration period) impl
             side.stage().tidemark().awaitOffsets(brokers.get(0), side.topic(), side.group(), ends);
         }
         return load;
+    }
+
+    /** The kernel maps the first megabytes of a file with small folios, which would make flushes look cheap. */
+    private static void fillLog(Broker master) throws IOException {
+        for (int i = 0; i < 32; i++) {
+            // Each broker has a topic with its own name.
+            master.admin().send(master.name(), 0, Map.of(), new byte[256 << 10]);
+        }
     }
 
     private static void compare(Report report, String what, Sides<Double> figures, double target) {
