@@ -45,7 +45,8 @@ final class Finale {
 
         world.oracle.pledges.requireProtected();
         play(((failure & 1) == 0 ? Event.Kind.CRASH : Event.Kind.POWER_CUT).with(0));
-        if ((failure & 2) != 0 && !world.slaveHosts.isEmpty()) {
+        boolean needsElection = (failure & 1) != 0 && world.setup.electsSlaves();
+        if (needsElection || ((failure & 2) != 0 && !world.slaveHosts.isEmpty())) {
             // Without a controller, an operator first has to restart the slave.
             play(Event.Kind.PASS.with(world.setup.replication() == Setup.Replication.CONTROLLER ? 0 : 10));
             play(Event.Kind.PROMOTE.with(world.setup.replication() == Setup.Replication.ACTING ? 0 : failure / 4));

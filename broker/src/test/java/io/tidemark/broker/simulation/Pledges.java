@@ -69,6 +69,10 @@ final class Pledges {
                     pledged.add(member);
                 }
             }
+            if (kind == Event.Kind.POWER_CUT && world.setup.electsSlaves()) {
+                // The verdict is then about the election, and not about a master that returns before it.
+                pledged.remove(master.host);
+            }
             successor = master.duty.rank + 1;
             Position.ALL.forEach(position -> owed.put(position, world.oracle.protection.stored(position)));
         }

@@ -230,6 +230,8 @@ final class Protection {
         }
         if (wasSlave) {
             duty.known.putAll(before.known);
+        } else if (before.id == 0) {
+            SavedStandby.started(world, broker);
         }
         clashes |= broker.host.equals(world.otherHost) && broker.host.jar != Host.Jar.NONE;
         if (broker.host.jar == Host.Jar.RELEASED || world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES) {
@@ -494,10 +496,11 @@ final class Protection {
         duty.claimMillis = Math.max(duty.claimMillis, world.millis + withinMillis);
     }
 
-    /** Records that a broker has ended. In full mode, it has published no checkpoint that its own disk lacks. */
+    /** Records that a broker has ended. In full mode, it has published no checkpoint that its own disk lacks, unless a slave stood in. */
     void ended(SimulatedBroker broker) {
+        SavedStandby.ended(broker);
         Message checkpoint = checkpoints.get(broker.store);
-        if (broker.duty.merged && !broker.observes && !broker.store.has(checkpoint)) {
+        if (broker.duty.merged && !broker.observes && !world.setup.electsSlaves() && !broker.store.has(checkpoint)) {
             checkpoints.compute(broker.store, (store, lost) -> store.last());
         }
     }

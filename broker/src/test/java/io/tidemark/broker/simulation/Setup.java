@@ -67,6 +67,11 @@ record Setup(
         NOTICE_LOST
     }
 
+    /** Whether a controller replaces a master that loses power, so that the master need not flush its log. */
+    boolean electsSlaves() {
+        return replication == Replication.CONTROLLER && slaves > 0;
+    }
+
     Setup with(Replication other) {
         return new Setup(other, 1, copies, strict, restartsQueues, transientPool, nodes, sameClusterName, bug);
     }
