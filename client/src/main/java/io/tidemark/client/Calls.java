@@ -9,6 +9,7 @@ import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
 import io.tidemark.core.protocol.WatchBrokerRequestHeader;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -183,6 +184,13 @@ final class Calls {
                 1,
                 ReadOptions.linearizable(),
                 until -> requests.ask(Request.checkBrokers(), NodeResponse::verdicts, until));
+    }
+
+    Call<List<BrokerCheck>> checkBrokerCoverage() {
+        return read(
+                1,
+                ReadOptions.linearizable(),
+                until -> requests.ask(Request.checkBrokers(), NodeResponse::checks, until));
     }
 
     Call<Long> retireBrokerMembers(String name, AuthorHeader author) {

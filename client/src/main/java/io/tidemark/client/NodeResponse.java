@@ -21,6 +21,7 @@ import io.tidemark.core.protocol.QueryOffsetsResponseBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.core.protocol.SnapshotPartHeader;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
 import java.time.Duration;
@@ -152,6 +153,10 @@ final class NodeResponse {
     }
 
     List<BrokerVerdict> verdicts() throws TidemarkException {
+        return checks().stream().map(BrokerCheck::verdict).toList();
+    }
+
+    List<BrokerCheck> checks() throws TidemarkException {
         requireSuccess();
         return VerdictListBody.decode(command.body()).brokers();
     }

@@ -7,6 +7,7 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -493,6 +494,16 @@ public final class TidemarkClient implements AutoCloseable {
     /** As {@link #checkBrokers}, without blocking. */
     public CompletableFuture<List<BrokerVerdict>> checkBrokersAsync() {
         return admission.start(calls::checkBrokers);
+    }
+
+    /** As {@link #checkBrokers}, with the progress that each verdict does not cover. */
+    public List<BrokerCheck> checkBrokerCoverage() throws TidemarkException {
+        return admission.await(calls.checkBrokerCoverage());
+    }
+
+    /** As {@link #checkBrokerCoverage}, without blocking. */
+    public CompletableFuture<List<BrokerCheck>> checkBrokerCoverageAsync() {
+        return admission.start(calls::checkBrokerCoverage);
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.protocol.RejectionsBody.Rejection;
 import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,6 +65,17 @@ class BrokerFramesTest {
                 RemotingCommand.request(
                         RequestCode.REPORT_MEMBER, 9, ExtFields.of(FieldName.BROKER_NAME, BROKER), report.encode()));
         assertThat(MemberReport.decode(report.encode())).isEqualTo(report);
+    }
+
+    @Test
+    void reportMemberWithAnException() throws MalformedFrameException {
+        ByteBuffer frame = ByteBuffer.wrap(
+                HexFormat.of().parseHex(Objects.requireNonNull(frames.get("member-request-uncovered"))));
+        byte[] body = RemotingFrameCodec.decode(frame.position(Integer.BYTES)).body();
+
+        assertThat(MemberReport.decode(body).uncovered())
+                .containsExactly(new Uncovered("late-commits", "Late.", "Commit.", List.of(), List.of("caf?"), 1, 550));
+        assertThat(MemberReport.decode(body).encode()).isEqualTo(body);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.tidemark.core.offset.Claim;
 import io.tidemark.core.protocol.BodyReader;
 import io.tidemark.core.protocol.BodyWriter;
 import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Verdicts;
@@ -131,6 +132,11 @@ public final class BrokerMembers {
 
     /** Returns the verdicts of the brokers that have a claim or a reporting member, sorted by name. */
     public List<BrokerVerdict> verdicts() {
+        return checks().stream().map(BrokerCheck::verdict).toList();
+    }
+
+    /** As {@link #verdicts}, with the exceptions to each. */
+    public List<BrokerCheck> checks() {
         Map<String, Verdicts.Claim> claimed = new HashMap<>();
         for (BrokerListBody.Broker state : BrokerStates.of(claims.get(), names, System.currentTimeMillis())) {
             claimed.put(
@@ -143,17 +149,17 @@ public final class BrokerMembers {
             brokers.addAll(rosters.keySet());
         }
         return brokers.stream()
-                .map(broker -> verdict(broker, claimed.get(broker)))
-                .sorted(Comparator.comparing(BrokerVerdict::broker))
+                .map(broker -> check(broker, claimed.get(broker)))
+                .sorted(Comparator.comparing(check -> check.verdict().broker()))
                 .toList();
     }
 
-    private synchronized BrokerVerdict verdict(String broker, Verdicts.@Nullable Claim claim) {
+    private synchronized BrokerCheck check(String broker, Verdicts.@Nullable Claim claim) {
         Roster roster = rosters.getOrDefault(broker, new Roster());
         long before = roster.bytes();
-        BrokerVerdict verdict = roster.verdict(names.told(broker), claim, monotonicMillis.getAsLong());
+        BrokerCheck check = roster.check(names.told(broker), claim, monotonicMillis.getAsLong());
         bytes += roster.bytes() - before;
-        return verdict;
+        return check;
     }
 
     private synchronized boolean keep(String broker, MemberReport report, int bodyBytes) {

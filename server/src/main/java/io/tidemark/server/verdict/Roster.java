@@ -1,6 +1,7 @@
 package io.tidemark.server.verdict;
 
-import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.protocol.verdict.Coverage;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Verdicts;
 import java.util.LinkedHashMap;
@@ -122,7 +123,7 @@ final class Roster {
         return seats.values().stream().mapToLong(seat -> seat.bytes).sum();
     }
 
-    BrokerVerdict verdict(String broker, Verdicts.@Nullable Claim claim, long nowMillis) {
+    BrokerCheck check(String broker, Verdicts.@Nullable Claim claim, long nowMillis) {
         dropReplaced(nowMillis);
         List<Verdicts.Heard> reports = seats.values().stream()
                 .map(seat -> new Verdicts.Heard(
@@ -132,6 +133,8 @@ final class Roster {
                         nowMillis - seat.receivedMillis))
                 .toList();
         long settleMillis = seats.size() == 1 ? ALONE_SETTLE_MILLIS : Verdicts.FRESH_MILLIS;
-        return Verdicts.of(broker, claim, reports, nowMillis - listeningSinceMillis >= settleMillis);
+        return new BrokerCheck(
+                Verdicts.of(broker, claim, reports, nowMillis - listeningSinceMillis >= settleMillis),
+                Coverage.of(reports));
     }
 }

@@ -6,6 +6,8 @@ import static io.tidemark.server.http.PageResponses.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.core.protocol.verdict.Uncovered;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,27 @@ class PageBrokersTest extends PageInBrowser {
 
         click("#protection [data-key=b] a");
         browser.awaitText("#broker-status", "Unknown Silent.");
+    }
+
+    @Test
+    void exceptionsStandBesideTheVerdictAndTheFigureButRaiseNoAlarm() throws Exception {
+        ObjectNode partly = verdict("a", "PROTECTED", "").put("remedy", "");
+        partly.putArray("uncovered")
+                .addPOJO(new Uncovered("late-commits", "Late.", "Commit.", List.of("m:1"), List.of("<b>g</b>"), 3, 550))
+                .addPOJO(new Uncovered("pop-records", "POP.", "Unset.", List.of("m:1"), List.of(), 0, -1));
+        page.respond(Map.of(VERDICTS, verdicts(partly, verdict("b", "PROTECTED", ""))));
+
+        show("#view=brokers");
+
+        browser.awaitText("#headline", "The cluster is healthy");
+        browser.awaitText("#broker-status", "Protected, with 2 exceptions");
+        assertThat(browser.text("#protection [data-key=a]")).contains("with 2 exceptions", "plus up to 550");
+        assertThat(browser.text("#protection [data-key=b]")).doesNotContain("exception", "plus");
+        assertThat(browser.text("#broker-facts"))
+                .contains(
+                        "4 with it, plus up to 550 that pull consumers have not committed.",
+                        "Not covered: Late. 3 groups: <b>g</b> and 2 more. Remedy: Commit.",
+                        "Not covered: POP. On m:1. Remedy: Unset.");
     }
 
     @Test

@@ -67,6 +67,7 @@ final class PageResponses {
                 .put("behindMillis", 120);
         judged.putArray("members").add(slave);
         judged.putArray("skippedGroups");
+        judged.putArray("uncovered");
         return judged.put("broker", broker)
                 .put("judgedBy", "failover")
                 .put("observing", false)

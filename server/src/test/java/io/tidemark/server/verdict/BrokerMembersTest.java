@@ -88,6 +88,15 @@ class BrokerMembersTest {
     }
 
     @Test
+    void theMastersExceptionsReachOtherNodesAndLeaveTheVerdictAlone() {
+        assertThat(kind()).isEmpty();
+        assertThat(second.checks().get(0).uncovered())
+                .singleElement()
+                .extracting("groups", "members")
+                .containsExactly(List.of("caches"), List.of("m:1"));
+    }
+
+    @Test
     void aRestartedNodeWaitsForAllMembers() {
         assertThat(kind()).isEmpty();
         second = startNode();

@@ -1,6 +1,7 @@
 package io.tidemark.server.verdict;
 
 import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import java.util.List;
 
@@ -31,6 +32,9 @@ public final class MemberReports {
                 "5",
                 forecast,
                 token == 0 ? address : "",
-                List.of(peers));
+                List.of(peers),
+                token == 0
+                        ? List.of()
+                        : List.of(new Uncovered("broadcasting", "", "", List.of(), List.of("caches"), 1, -1)));
     }
 }

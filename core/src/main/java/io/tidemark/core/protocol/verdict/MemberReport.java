@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The body of {@code REPORT_MEMBER}: one master's or slave's state. docs/reference/verdict-protocol.md has the layout.
@@ -18,6 +19,7 @@ import java.util.regex.Pattern;
  * @param mode "full", "strict" or "observe"
  * @param link a slave's end of its replication connection, or "" if it has none
  * @param peers the other ends of the member's replication connections, including those that it has lost
+ * @param uncovered the exceptions to the forecast, without members; null if the jar or a relaying node is of 0.4.0
  */
 public record MemberReport(
         String address,
@@ -29,7 +31,8 @@ public record MemberReport(
         String rocketMqVersion,
         Forecast forecast,
         String link,
-        List<Peer> peers) {
+        List<Peer> peers,
+        @Nullable List<Uncovered> uncovered) {
     public static final int BYTES_MAX = 16 << 10;
 
     private static final int VERSION = 1;
@@ -45,6 +48,22 @@ public record MemberReport(
 
     public MemberReport {
         peers = List.copyOf(peers);
+        uncovered = uncovered == null ? null : List.copyOf(uncovered);
+    }
+
+    /** Creates a report as the 0.4.0 jar sends it. */
+    public MemberReport(
+            String address,
+            long session,
+            long sequence,
+            boolean stopping,
+            String mode,
+            String pluginVersion,
+            String rocketMqVersion,
+            Forecast forecast,
+            String link,
+            List<Peer> peers) {
+        this(address, session, sequence, stopping, mode, pluginVersion, rocketMqVersion, forecast, link, peers, null);
     }
 
     /**
@@ -88,7 +107,17 @@ public record MemberReport(
                 .filter(peer -> peer.connected() || peer.sinceMillis() < millis)
                 .toList();
         return new MemberReport(
-                address, session, sequence, stopping, mode, pluginVersion, rocketMqVersion, forecast, link, rest);
+                address,
+                session,
+                sequence,
+                stopping,
+                mode,
+                pluginVersion,
+                rocketMqVersion,
+                forecast,
+                link,
+                rest,
+                uncovered);
     }
 
     public byte[] encode() {
@@ -115,7 +144,19 @@ public record MemberReport(
             out.uint8(peer.connected() ? 1 : 0);
             out.varint(peer.sinceMillis());
         }
+        if (uncovered != null) {
+            out.varint(uncovered.size() + 1);
+            uncovered.forEach(each -> write(out, each));
+        }
         return out.toBytes();
+    }
+
+    private static void write(BodyWriter out, Uncovered uncovered) {
+        List.of(uncovered.kind(), uncovered.description(), uncovered.remedy()).forEach(out::text);
+        out.varint(uncovered.groups().size());
+        uncovered.groups().forEach(out::text);
+        out.varint(uncovered.groupCount());
+        out.varint(uncovered.repeats() + 1);
     }
 
     /**
@@ -139,18 +180,31 @@ public record MemberReport(
                 name(in, "rocketMqVersion"),
                 readForecast(in),
                 name(in, "link"),
-                list(in, "peers", () -> new Peer(name(in, "peer"), in.flags(1) != 0, number(in, "sinceMillis"))));
+                list(in, "peers", () -> new Peer(name(in, "peer"), in.flags(1) != 0, number(in, "sinceMillis"))),
+                in.position() == bytes.length ? null : readUncovered(in));
+    }
+
+    private static @Nullable List<Uncovered> readUncovered(BodyReader in) {
+        int count = in.index("uncovered", ELEMENTS_MAX + 2) - 1;
+        if (count < 0) {
+            return null;
+        }
+        return elements(
+                count,
+                () -> new Uncovered(
+                        kind(in),
+                        text(in, "description", SENTENCE_LENGTH_MAX),
+                        text(in, "remedy", SENTENCE_LENGTH_MAX),
+                        List.of(),
+                        list(in, "groups", () -> name(in, "group")),
+                        number(in, "groupCount"),
+                        number(in, "repeats") - 1));
     }
 
     private static Forecast readForecast(BodyReader in) {
-        Verdict outcome = OUTCOMES.get(in.index("outcome", OUTCOMES.size()));
-        String kind = in.text();
-        if (!KIND.matcher(kind).matches()) {
-            throw BodyReader.corruption("invalid kind, expected at most 32 characters of a-z, 0-9 and '-'");
-        }
         return new Forecast(
-                outcome,
-                kind,
+                OUTCOMES.get(in.index("outcome", OUTCOMES.size())),
+                kind(in),
                 text(in, "cause", SENTENCE_LENGTH_MAX),
                 text(in, "remedy", SENTENCE_LENGTH_MAX),
                 name(in, "role"),
@@ -161,9 +215,21 @@ public record MemberReport(
                 list(in, "skippedGroups", () -> name(in, "group")));
     }
 
+    private static String kind(BodyReader in) {
+        String kind = in.text();
+        if (!KIND.matcher(kind).matches()) {
+            throw BodyReader.corruption("invalid kind, expected at most 32 characters of a-z, 0-9 and '-'");
+        }
+        return kind;
+    }
+
     private static <T> List<T> list(BodyReader in, String what, Supplier<T> element) {
+        return elements(in.index(what, ELEMENTS_MAX + 1), element);
+    }
+
+    private static <T> List<T> elements(int count, Supplier<T> element) {
         List<T> elements = new ArrayList<>();
-        for (int left = in.index(what, ELEMENTS_MAX + 1); left > 0; left--) {
+        for (int left = count; left > 0; left--) {
             elements.add(element.get());
         }
         return elements;

@@ -2,15 +2,38 @@ package io.tidemark.core.protocol.verdict;
 
 import io.tidemark.core.protocol.JsonBody;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON body of a successful response to {@code CHECK_BROKERS}. Decoders skip unknown members.
  *
  * @param brokers the brokers that have a claim or a reporting member, sorted by name
  */
-public record VerdictListBody(List<BrokerVerdict> brokers) {
+public record VerdictListBody(List<BrokerCheck> brokers) {
+    private static final String MISTAKEN = "not a list of verdicts";
+
     public VerdictListBody {
         brokers = List.copyOf(brokers);
+    }
+
+    private record VerdictFields(List<BrokerVerdict> brokers) {
+        VerdictFields {
+            brokers = List.copyOf(brokers);
+        }
+    }
+
+    private record AddedFields(List<Added> brokers) {}
+
+    /** @param uncovered null from a node of 0.4.0 */
+    private record Added(@Nullable List<Uncovered> uncovered) {
+        Added {
+            uncovered = uncovered == null ? null : List.copyOf(uncovered);
+        }
+
+        BrokerCheck to(BrokerVerdict verdict) {
+            return new BrokerCheck(verdict, uncovered == null ? List.of(Coverage.OLD_NODE) : uncovered);
+        }
     }
 
     public byte[] encode() {
@@ -23,6 +46,12 @@ public record VerdictListBody(List<BrokerVerdict> brokers) {
      * @throws io.tidemark.core.protocol.InvalidFieldException if the body is malformed
      */
     public static VerdictListBody decode(byte[] bytes) {
-        return JsonBody.decode(bytes, VerdictListBody.class, "not a list of verdicts");
+        // Two passes, because the oldest Jackson that the client supports cannot read an unwrapped record.
+        List<BrokerVerdict> verdicts =
+                JsonBody.decode(bytes, VerdictFields.class, MISTAKEN).brokers();
+        List<Added> added = JsonBody.decode(bytes, AddedFields.class, MISTAKEN).brokers();
+        return new VerdictListBody(IntStream.range(0, verdicts.size())
+                .mapToObj(i -> added.get(i).to(verdicts.get(i)))
+                .toList());
     }
 }

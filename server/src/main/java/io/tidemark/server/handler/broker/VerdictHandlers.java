@@ -8,7 +8,7 @@ import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
 import io.tidemark.raft.OffsetStore;
@@ -86,7 +86,7 @@ public final class VerdictHandlers {
 
             @Override
             public void respond(ScanResponder responder) {
-                List<BrokerVerdict> verdicts = members.verdicts().stream()
+                List<BrokerCheck> verdicts = members.checks().stream()
                         .map(verdict -> named ? verdict : verdict.withoutGroups())
                         .toList();
                 responder.succeed(

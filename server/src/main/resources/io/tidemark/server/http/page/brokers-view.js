@@ -3,7 +3,7 @@
 import {ask} from "./ask.js";
 import {askEvents} from "./events.js";
 import {backOff, repeat} from "./repeat.js";
-import {factsOf, figure, label, takeoverRows, verdictOf} from "./protection.js";
+import {exceptionsOf, factsOf, figure, label, repeatsWithOf, takeoverRows, verdictOf} from "./protection.js";
 import {fillSteps, fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
 import {latency, number} from "./words.js";
@@ -111,12 +111,12 @@ function totals(brokers) {
 }
 
 function brokerRow(broker) {
-    const notes = [broker.observing ? "only observes" : "", broker.judgedBy === "restart" ? "no slave; judged by a restart" : ""];
+    const notes = [exceptionsOf(broker), broker.observing ? "only observes" : "", broker.judgedBy === "restart" ? "no slave; judged by a restart" : ""];
     return [
         {text: broker.broker, href: hrefOf({view: "brokers", broker: broker.broker})},
         {...verdictOf(broker, broker.observing), note: notes.filter((note) => note !== "").join("; ")},
         figure(broker.repeatsWithout),
-        figure(broker.repeatsWith),
+        repeatsWithOf(broker),
         broker.verdict === "PROTECTED" ? "" : broker.cause,
     ];
 }
@@ -126,7 +126,7 @@ function showBroker(broker) {
     const [verdict, cause] = document.getElementById("broker-status").children;
     setText(document.getElementById("broker-title"), broker.broker);
     verdict.dataset.sign = sign;
-    setText(verdict, text);
+    setText(verdict, broker.uncovered.length === 0 ? text : `${text}, ${exceptionsOf(broker)}`);
     setText(cause, broker.cause);
     fillSteps(document.getElementById("broker-facts"), factsOf(broker));
     document.getElementById("replicas").hidden = broker.members.length === 0;

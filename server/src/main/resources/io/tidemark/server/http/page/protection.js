@@ -30,14 +30,42 @@ export function verdictOf({verdict}, observing) {
 }
 
 /** Returns the sentences below a broker's verdict, as {text}. */
-export function factsOf({remedy, judgedBy, repeatsWithout, repeatsWith, skippedGroups, observing}) {
+export function factsOf({remedy, judgedBy, repeatsWithout, repeatsWith, skippedGroups, observing, uncovered}) {
     const withIt = repeatsWith < 0 ? "" : `, and ${number(repeatsWith)} with it${observing ? " in full mode" : ""}`;
+    const late = uncommitted(uncovered, "plus the messages");
     return [
         remedy,
-        repeatsWithout < 0 ? "" : `A ${judgedBy} now would repeat about ${count(repeatsWithout, "message")} without Tidemark${withIt}. `
-            + "This counts consumers that restart or rebalance.",
+        repeatsWithout < 0 ? "" : `A ${judgedBy} now would repeat about ${count(repeatsWithout, "message")} without Tidemark${withIt}`
+            + `${late === "" ? "" : `, ${late} that pull consumers have not committed`}. `
+            + `This counts consumers that restart or rebalance${uncovered.length === 0 ? "" : ", and leaves out the exceptions below"}.`,
         skippedGroups.length === 0 ? "" : `Tidemark cannot store these groups: ${skippedGroups.join(", ")}.`,
+        ...uncovered.map((each) => `Not covered: ${each.description}${whereOf(each)} Remedy: ${each.remedy}`),
     ].filter((text) => text !== "").map((text) => ({text}));
+}
+
+/** Returns the words that follow a verdict with exceptions, or "". */
+export function exceptionsOf({uncovered}) {
+    return uncovered.length === 0 ? "" : `with ${count(uncovered.length, "exception")}`;
+}
+
+/** Returns the cell with a broker's repeats with Tidemark. Its note says if the number is not the whole. */
+export function repeatsWithOf({repeatsWith, uncovered}) {
+    const isWhole = repeatsWith < 0 || uncovered.length === 0;
+    return {text: figure(repeatsWith), note: isWhole ? "" : uncommitted(uncovered, "plus exceptions") || "plus exceptions"};
+}
+
+/** Returns what pull consumers add to the repeats, or "" if none commits late. */
+function uncommitted(uncovered, ifUnknown) {
+    const late = uncovered.find(({kind}) => kind === "late-commits");
+    return late === undefined ? "" : late.repeats > 0 ? `plus up to ${number(late.repeats)}` : ifUnknown;
+}
+
+function whereOf({groups, groupCount, members}) {
+    if (groupCount === 0) {
+        return members.length === 0 ? "" : ` On ${members.join(", ")}.`;
+    }
+    const more = groupCount > groups.length ? ` and ${number(groupCount - groups.length)} more` : "";
+    return ` ${count(groupCount, "group")}${groups.length === 0 ? "" : `: ${groups.join(", ")}${more}`}.`;
 }
 
 /** Returns the table rows of the promotions and restarts in a response of /api/v1/brokers/history/NAME. */
