@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Heartbeats {
     /** A connection's consumers, by group. */
-    private static final AttributeKey<Map<String, Subscriber>> CONSUMERS = AttributeKey.valueOf("tidemark.consumers");
+    private static final AttributeKey<Map<String, Consumer>> CONSUMERS = AttributeKey.valueOf("tidemark.consumers");
 
     private final PluginLog logger;
     private final AtomicBoolean hasLogged = new AtomicBoolean();
@@ -35,6 +35,27 @@ final class Heartbeats {
     private final Set<String> groups = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable Class<?> bodyType;
+
+    /** How a consumer keeps its progress. */
+    enum Style {
+        /** A push or POP consumer, whose offsets move with its requests for messages. */
+        PUSH,
+        /** A pull or lite pull consumer, whose application or timer commits. */
+        PULL,
+        BROADCASTING
+    }
+
+    private static final class Consumer {
+        final Style style;
+        final Set<String> topics;
+        final Subscriber subscriber;
+
+        Consumer(Style style, Set<String> topics, Subscriber subscriber) {
+            this.style = style;
+            this.topics = topics;
+            this.subscriber = subscriber;
+        }
+    }
 
     Heartbeats(PluginLog logger) {
         this.logger = logger;
@@ -71,17 +92,23 @@ final class Heartbeats {
         return type;
     }
 
-    private static Map<String, Subscriber> consumers(Object heartbeat, LanguageCode language) {
-        Map<String, Subscriber> consumers = new HashMap<>();
+    private static Map<String, Consumer> consumers(Object heartbeat, LanguageCode language) {
+        Map<String, Consumer> consumers = new HashMap<>();
         String clientId = text(heartbeat, "getClientID");
         for (Object consumer : elements(heartbeat, "getConsumerDataSet")) {
-            if (text(consumer, "getMessageModel").equals("CLUSTERING")) {
+            String model = text(consumer, "getMessageModel");
+            if (model.equals("CLUSTERING") || model.equals("BROADCASTING")) {
                 Set<String> topics = new HashSet<>();
                 elements(consumer, "getSubscriptionDataSet").forEach(each -> topics.add(text(each, "getTopic")));
+                String type = text(consumer, "getConsumeType");
+                Style style = model.equals("BROADCASTING")
+                        ? Style.BROADCASTING
+                        : type.equals("CONSUME_ACTIVELY") ? Style.PULL : Style.PUSH;
                 // The Java push consumer also commits after an empty pull, in correctTagsOffset.
-                boolean isJavaPush = language == LanguageCode.JAVA
-                        && text(consumer, "getConsumeType").equals("CONSUME_PASSIVELY");
-                consumers.put(text(consumer, "getGroupName"), new Subscriber(clientId, topics, isJavaPush));
+                boolean isJavaPush = language == LanguageCode.JAVA && type.equals("CONSUME_PASSIVELY");
+                consumers.put(
+                        text(consumer, "getGroupName"),
+                        new Consumer(style, topics, new Subscriber(clientId, topics, isJavaPush)));
             }
         }
         return consumers;
@@ -96,8 +123,8 @@ final class Heartbeats {
         return elements == null ? Collections.emptySet() : (Collection<?>) elements;
     }
 
-    private static Map<String, Subscriber> consumersOf(Channel connection) {
-        Map<String, Subscriber> consumers = connection.attr(CONSUMERS).get();
+    private static Map<String, Consumer> consumersOf(Channel connection) {
+        Map<String, Consumer> consumers = connection.attr(CONSUMERS).get();
         return consumers == null ? Collections.emptyMap() : consumers;
     }
 
@@ -111,18 +138,38 @@ final class Heartbeats {
         for (String group : new ArrayList<>(groups)) {
             List<Subscriber> known = new ArrayList<>();
             boolean complete = true;
+            boolean isConnected = false;
             for (Channel connection : connections.apply(group)) {
-                Subscriber subscriber = consumersOf(connection).get(group);
-                if (subscriber == null) {
+                Consumer consumer = consumersOf(connection).get(group);
+                isConnected |= consumer != null;
+                if (consumer == null || consumer.style == Style.BROADCASTING) {
                     complete = false;
                 } else {
-                    known.add(subscriber);
+                    known.add(consumer.subscriber);
                 }
             }
-            if (known.isEmpty()) {
+            if (!isConnected) {
                 groups.remove(group);
             } else if (complete) {
                 byGroup.put(group, known);
+            }
+        }
+        return byGroup;
+    }
+
+    /**
+     * Returns, by group, the topics of the connected consumers of one style.
+     *
+     * @param connections returns the connections that the broker has registered for a group
+     */
+    Map<String, Set<String>> topics(Style style, Function<String, Set<Channel>> connections) {
+        Map<String, Set<String>> byGroup = new HashMap<>();
+        for (String group : groups) {
+            for (Channel connection : connections.apply(group)) {
+                Consumer consumer = consumersOf(connection).get(group);
+                if (consumer != null && consumer.style == style) {
+                    byGroup.computeIfAbsent(group, absent -> new HashSet<>()).addAll(consumer.topics);
+                }
             }
         }
         return byGroup;

@@ -128,6 +128,7 @@ public final class Installation {
                 broker::address,
                 identity(mode, version),
                 replicator::forecast,
+                new RocketMqCoverage(controller, broker, version, heartbeats),
                 broker.replication(),
                 new KnownPeers(
                         Paths.get(controller.getMessageStoreConfig().getStorePathRootDir(), "tidemark.peers"),

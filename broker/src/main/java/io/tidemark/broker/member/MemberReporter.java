@@ -5,9 +5,12 @@ import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.MemberReport;
 import io.tidemark.broker.wire.MemberSink;
 import io.tidemark.broker.wire.RejectedException;
+import io.tidemark.broker.wire.Uncovered;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberReporter {
     static final long INTERVAL_MILLIS = 3_000;
 
-    /** How often the replication connections are checked. */
+    /** How often the replication connections and the consumers are checked. */
     private static final long POLL_MILLIS = 500;
 
     /** How long the last report may delay the end of the JVM. */
@@ -33,6 +36,7 @@ public final class MemberReporter {
     private final Supplier<String> address;
     private final MemberReport.Identity identity;
     private final Supplier<Forecast> forecasts;
+    private final Coverage coverage;
     private final Replication replication;
     private final KnownPeers peers;
     private final MemberSink sink;
@@ -49,10 +53,16 @@ public final class MemberReporter {
     /** The kinds of failure that have been logged since then. */
     private final Set<String> logged = new HashSet<>();
 
+    /** Whether {@link #coverage} has failed since the last report. */
+    private boolean hasCoverageFailed;
+
+    private boolean hasLoggedCoverage;
+
     public MemberReporter(
             Supplier<String> address,
             MemberReport.Identity identity,
             Supplier<Forecast> forecasts,
+            Coverage coverage,
             Replication replication,
             KnownPeers peers,
             MemberSink sink,
@@ -60,6 +70,7 @@ public final class MemberReporter {
         this.address = address;
         this.identity = identity;
         this.forecasts = forecasts;
+        this.coverage = coverage;
         this.replication = replication;
         this.peers = peers;
         this.sink = sink;
@@ -110,6 +121,11 @@ public final class MemberReporter {
     void step(LongSupplier monotonicMillis) {
         long nowMillis = monotonicMillis.getAsLong();
         try {
+            coverage.sample(nowMillis);
+        } catch (RuntimeException | LinkageError e) {
+            coverageFailed(e);
+        }
+        try {
             if (peers.update(replication.peers(), nowMillis) || nowMillis >= dueMillis) {
                 dueMillis = nowMillis + INTERVAL_MILLIS;
                 Forecast forecast = forecasts.get();
@@ -120,7 +136,8 @@ public final class MemberReporter {
                         false,
                         forecast,
                         replication.link(),
-                        peers.list(monotonicMillis.getAsLong())));
+                        peers.list(monotonicMillis.getAsLong()),
+                        uncovered(forecast)));
                 reported = forecast;
                 logged.clear();
                 if (retiredMillis >= 0) {
@@ -136,6 +153,29 @@ public final class MemberReporter {
         }
     }
 
+    /** A failure must not cost the report, because exceptions have no influence on the verdict. */
+    private List<Uncovered> uncovered(Forecast forecast) {
+        List<Uncovered> found = new ArrayList<>();
+        try {
+            found.addAll(coverage.uncovered(forecast.role.endsWith("master")));
+        } catch (RuntimeException | LinkageError e) {
+            coverageFailed(e);
+        }
+        if (hasCoverageFailed) {
+            found.add(Gap.UNCHECKED.found());
+            hasCoverageFailed = false;
+        }
+        return found;
+    }
+
+    private void coverageFailed(Throwable cause) {
+        hasCoverageFailed = true;
+        if (!hasLoggedCoverage) {
+            hasLoggedCoverage = true;
+            logger.error("cannot find the exceptions to this member's verdict; this is logged only once", cause);
+        }
+    }
+
     void sayGoodbye() {
         if (reported != null) {
             try {
@@ -146,6 +186,7 @@ public final class MemberReporter {
                         true,
                         reported,
                         replication.link(),
+                        Collections.emptyList(),
                         Collections.emptyList()));
             } catch (IOException e) {
                 logOnce(e);

@@ -1,5 +1,6 @@
 package io.tidemark.broker.wire;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -12,6 +13,10 @@ public final class MemberReport {
     private static final int VERSION = 1;
     private static final int NAME_LENGTH_MAX = 255;
     private static final int SENTENCE_LENGTH_MAX = 1_000;
+
+    /** The characters of the groups that one exception names. With this, the largest report stays below a node's 16 KiB. */
+    private static final int GROUP_CHARACTERS_MAX = 400;
+
     private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
 
     /** What stays the same while a process runs. */
@@ -55,7 +60,8 @@ public final class MemberReport {
             boolean stopping,
             Forecast forecast,
             String link,
-            List<Peer> peers) {
+            List<Peer> peers,
+            List<Uncovered> uncovered) {
         out.varint(VERSION);
         name(address);
         out.varint(identity.session);
@@ -71,6 +77,8 @@ public final class MemberReport {
             out.varint(peer.connected ? 1 : 0);
             out.varint(peer.sinceMillis);
         });
+        out.varint(uncovered.size() + 1);
+        uncovered.forEach(this::write);
     }
 
     public byte[] toBytes() {
@@ -91,6 +99,24 @@ public final class MemberReport {
         out.varint(Math.max(0, forecast.repeatsWithout + 1));
         out.varint(Math.max(0, forecast.repeatsWith + 1));
         list(forecast.skippedGroups, this::name);
+    }
+
+    private void write(Uncovered uncovered) {
+        name(uncovered.kind);
+        text(uncovered.description, SENTENCE_LENGTH_MAX);
+        text(uncovered.remedy, SENTENCE_LENGTH_MAX);
+        List<String> named = new ArrayList<>();
+        int characters = 0;
+        for (String group : uncovered.groups) {
+            characters += Math.min(group.length(), NAME_LENGTH_MAX);
+            if (characters > GROUP_CHARACTERS_MAX) {
+                break;
+            }
+            named.add(group);
+        }
+        list(named, this::name);
+        out.varint(uncovered.groups.size());
+        out.varint(Math.max(0, uncovered.repeats + 1));
     }
 
     private <T> void list(List<T> elements, Consumer<T> writer) {

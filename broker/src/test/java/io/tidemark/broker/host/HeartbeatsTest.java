@@ -8,6 +8,7 @@ import io.tidemark.broker.lag.Subscriber;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.heartbeat.ConsumeType;
@@ -38,10 +39,12 @@ class HeartbeatsTest {
     private final Channel first = new EmbeddedChannel();
     private final Channel second = new EmbeddedChannel();
 
+    private ConsumeType type = ConsumeType.CONSUME_PASSIVELY;
+
     private void send(Channel connection, MessageModel model, String... topics) {
         ConsumerData consumer = new ConsumerData();
         consumer.setGroupName("billing");
-        consumer.setConsumeType(ConsumeType.CONSUME_PASSIVELY);
+        consumer.setConsumeType(type);
         consumer.setMessageModel(model);
         for (String topic : topics) {
             consumer.getSubscriptionDataSet().add(new SubscriptionData(topic, "*"));
@@ -80,6 +83,25 @@ class HeartbeatsTest {
         send(second, MessageModel.BROADCASTING, "bills");
         assertThat(subscribers(first, second)).isEmpty();
         assertThat(subscribers(first)).hasSize(1);
+    }
+
+    @Test
+    void pullAndBroadcastingConsumersAreKnownWhileTheyAreConnected() {
+        send(first, MessageModel.CLUSTERING, "orders");
+        assertThat(topics(Heartbeats.Style.PULL, first)).isEmpty();
+        type = ConsumeType.CONSUME_ACTIVELY;
+        send(second, MessageModel.CLUSTERING, "bills");
+        assertThat(topics(Heartbeats.Style.PULL, first, second)).isEqualTo(Map.of("billing", Set.of("bills")));
+
+        send(second, MessageModel.BROADCASTING, "bills");
+        assertThat(subscribers(second)).isEmpty();
+        assertThat(topics(Heartbeats.Style.PULL, second)).isEmpty();
+        assertThat(topics(Heartbeats.Style.BROADCASTING, second)).containsOnlyKeys("billing");
+        assertThat(topics(Heartbeats.Style.BROADCASTING)).isEmpty();
+    }
+
+    private Map<String, Set<String>> topics(Heartbeats.Style style, Channel... registered) {
+        return heartbeats.topics(style, group -> Set.of(registered));
     }
 
     @Test

@@ -7,13 +7,20 @@ import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.MemberReport.Identity;
 import io.tidemark.broker.wire.MemberSink;
 import io.tidemark.broker.wire.RejectedException;
+import io.tidemark.broker.wire.Uncovered;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,10 +29,25 @@ class MemberReporterTest {
     private final List<MemberReport> sent = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private final MemberReporter reporter;
+    private final Set<String> groups = new HashSet<>();
+    private boolean isRocketMqUnknown;
     private boolean isNodeOld;
     private long retiredMillis = -1;
 
-    private final class Surroundings implements Replication, MemberSink, PluginLog {
+    private final class Surroundings implements Coverage, Replication, MemberSink, PluginLog {
+        @Override
+        public void sample(long nowMillis) {
+            if (isRocketMqUnknown) {
+                throw new NoSuchMethodError("getOffsetTable");
+            }
+        }
+
+        @Override
+        public List<Uncovered> uncovered(boolean servesConsumers) {
+            sample(0);
+            return servesConsumers ? List.of(Gap.BROADCASTING.foundIn(groups, -1)) : List.of();
+        }
+
         @Override
         public String link() {
             return "";
@@ -60,7 +82,8 @@ class MemberReporterTest {
 
         @Override
         public void error(String message, Throwable cause) {
-            throw new AssertionError(message, cause);
+            assertThat(cause).isInstanceOf(NoSuchMethodError.class);
+            log.add("error");
         }
     }
 
@@ -72,6 +95,7 @@ class MemberReporterTest {
                 () -> "m:1",
                 new Identity(-5, "full", "1", "5"),
                 () -> forecast,
+                all,
                 all,
                 new KnownPeers(store.resolve("peers"), all::warn),
                 all,
@@ -93,6 +117,67 @@ class MemberReporterTest {
         assertThat(sent).extracting(report -> report.peers().size()).containsExactly(1, 1, 1, 0, 0);
         assertThat(sent.get(2).peers()).containsExactly(new MemberReport.Peer("s:1", false, 3_000));
         assertThat(sent).extracting(MemberReport::stopping).containsExactly(false, false, false, false, true);
+    }
+
+    @Test
+    void namesTheFirstGroupsOfAnExceptionAndCountsAll() {
+        IntStream.range(100, 400).forEach(i -> groups.add("g\n" + i));
+        reporter.step(() -> 0);
+
+        assertThat(sent.get(0).uncovered()).singleElement().satisfies(uncovered -> {
+            assertThat(uncovered.kind()).isEqualTo("broadcasting");
+            assertThat(uncovered.groups()).hasSize(16).startsWith("g?100", "g?101");
+            assertThat(uncovered.groupCount()).isEqualTo(300);
+        });
+    }
+
+    @Test
+    void theLargestReportFitsTheLimitOfReleasedNodes() {
+        String name = "n".repeat(300);
+        String sentence = "s".repeat(2_000);
+        long most = Long.MAX_VALUE - 1;
+        Set<String> many =
+                IntStream.range(10, 99).mapToObj(i -> i + "g".repeat(23)).collect(Collectors.toSet());
+        Set<Gap> ofGroups = Set.of(Gap.LATE_COMMITS, Gap.BROADCASTING, Gap.LIGHT_QUEUES);
+        byte[] body = new io.tidemark.broker.wire.MemberReport(
+                        name,
+                        new Identity(-1, "observe", name, name),
+                        most,
+                        false,
+                        new Forecast(
+                                Forecast.Outcome.UNKNOWN,
+                                "k".repeat(32),
+                                sentence,
+                                sentence,
+                                "acting-master",
+                                most,
+                                most,
+                                most,
+                                most,
+                                Collections.nCopies(99, name)),
+                        name,
+                        Collections.nCopies(99, new io.tidemark.broker.wire.MemberReport.Peer(name, true, most)),
+                        Stream.of(Gap.values())
+                                .map(gap -> ofGroups.contains(gap) ? gap.foundIn(many, most) : gap.found())
+                                .toList())
+                .toBytes();
+
+        assertThat(MemberReport.decode(body).uncovered()).hasSize(Gap.values().length);
+    }
+
+    @Test
+    void aFailedSearchForExceptionsIsReportedAsOneAndCostsNoReport() {
+        isRocketMqUnknown = true;
+        reporter.step(() -> 0);
+        reporter.step(() -> 3_000);
+        isRocketMqUnknown = false;
+        reporter.step(() -> 6_000);
+
+        assertThat(sent)
+                .flatExtracting(MemberReport::uncovered)
+                .extracting("kind")
+                .containsExactly("unchecked", "unchecked", "broadcasting");
+        assertThat(log).containsExactly("error");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -71,10 +72,11 @@ class GoldenFramesTest {
                 "10.0.0.2:40000",
                 List.of(
                         new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
-                        new MemberReport.Peer("10.0.0.3:40001", false, 70)));
+                        new MemberReport.Peer("10.0.0.3:40001", false, 70)),
+                List.of(new Uncovered("late-commits", "Late.", "Commit.", Set.of("caf\u00e9"), 550)));
 
         assertThat(((MemberSink) tidemark).reportMember(report)).isEqualTo(-1);
-        assertSent("member-request");
+        assertSent("member-request-uncovered");
     }
 
     @Test

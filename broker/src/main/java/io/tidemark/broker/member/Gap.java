@@ -1,0 +1,68 @@
+package io.tidemark.broker.member;
+
+import io.tidemark.broker.wire.Forecast;
+import io.tidemark.broker.wire.Uncovered;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A kind of progress that the plug-in does not protect. Nodes only pass the texts on, so a gap that a switch of the store
+ * causes needs nothing but its constant. docs/reference/cli.md lists the kinds.
+ */
+public enum Gap {
+    LATE_COMMITS(
+            "Pull consumers that have not been seen to commit after each poll. With a timer, they repeat up to 10 s of messages.",
+            "Commit after each poll: setAutoCommit(false), and commit(assignment(), true)."),
+    BROADCASTING(
+            "Broadcasting consumers keep their offsets in their own files, not in Tidemark.",
+            "Keep those files on a durable disk, or give each consumer a clustering group of its own."),
+    LIGHT_QUEUES(
+            "The offsets of light message queues and lite topics stay in the broker, so their messages repeat as on stock.",
+            "Use ordinary topics and groups where repeats matter."),
+    POP_RECORDS(
+            "With popConsumerKVServiceEnable, POP's unacknowledged messages are recorded only in a local RocksDB.",
+            "Set popConsumerKVServiceEnable=false, and restart the broker."),
+    ROCKSDB_TIMERS(
+            "isTimerRocksDBEnable",
+            "With timerRocksDBEnable, the progress of timer messages stays in the broker, so they repeat as on stock.",
+            "Use the file-based timer wheel where repeats matter."),
+    ROCKSDB_TRANSACTIONS(
+            "isTransRocksDBEnable",
+            "With transRocksDBEnable, the progress of transaction checks stays in the broker, so they repeat as on stock.",
+            "Use the default transaction store where repeats matter."),
+    LOCAL_PROXY(
+            "A proxy in local mode bypasses the plug-in, so its consumers can repeat or skip messages just after a takeover.",
+            "Run the proxy in cluster mode."),
+    DELAY_OFFSETS(
+            "Before RocketMQ 4.9.4, and above delay level 40, delayed messages and retries can repeat as on stock.",
+            "Use RocketMQ 4.9.4 or newer, with at most 40 delay levels."),
+    UNCHECKED("The plug-in cannot find the exceptions to this verdict.", "The broker's log has the stack trace.");
+
+    /** The getter of RocketMQ's {@code MessageStoreConfig} that causes this gap, or null if it has another cause. */
+    public final @Nullable String storeSwitch;
+
+    private final String description;
+    private final String remedy;
+
+    Gap(String description, String remedy) {
+        this(null, description, remedy);
+    }
+
+    Gap(@Nullable String storeSwitch, String description, String remedy) {
+        this.storeSwitch = storeSwitch;
+        this.description = description;
+        this.remedy = remedy;
+    }
+
+    /** Returns this gap as an exception of the whole member. */
+    public Uncovered found() {
+        return foundIn(Collections.emptySet(), Forecast.NO_FIGURE);
+    }
+
+    /** Returns this gap as an exception of some groups. */
+    public Uncovered foundIn(Set<String> groups, long repeats) {
+        return new Uncovered(name().toLowerCase(Locale.ROOT).replace('_', '-'), description, remedy, groups, repeats);
+    }
+}
