@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
 import java.util.List;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.Test;
 class BrokersCheckTest {
     @AutoClose
     private final TableNode node = new TableNode();
+
+    private volatile List<Uncovered> uncovered = List.of();
 
     private CommandRun command(String words) {
         return node.run("brokers " + words);
@@ -33,7 +37,8 @@ class BrokersCheckTest {
         AtomicInteger turn = new AtomicInteger();
         node.serves(
                 RequestCode.CHECK_BROKERS,
-                request -> new VerdictListBody(List.of(turns[Math.min(turn.getAndIncrement(), turns.length - 1)]))
+                request -> new VerdictListBody(List.of(
+                                new BrokerCheck(turns[Math.min(turn.getAndIncrement(), turns.length - 1)], uncovered)))
                         .encode());
     }
 
@@ -49,14 +54,51 @@ class BrokersCheckTest {
                         "Remedy: Fix.",
                         "a.b",
                         "5.3.3",
-                        "about 1,600 messages without Tidemark, and 4 with it")
+                        "about 1,600 messages without Tidemark, and 4 with it.")
+                .doesNotContain("exception", "covered")
                 .containsOnlyOnce("Cause.");
         assertThat(text.err()).contains("restart or rebalance");
         assertThat(command("check -o csv").out())
                 .endsWith(
-                        "b,UNPROTECTED,k,Cause.,Fix.,failover,false,1600,4,a.b,slave,s:1,reporting,full,1.2.3,5.3.3,25,UNPROTECTED\n");
+                        "b,UNPROTECTED,k,Cause.,Fix.,failover,false,1600,4,a.b,slave,s:1,reporting,full,1.2.3,5.3.3,25,UNPROTECTED,,0,\n");
         byte[] json = ("{\"brokers\":" + command("check -o json").out() + "}").getBytes(UTF_8);
-        assertThat(VerdictListBody.decode(json).brokers()).containsExactly(broker(Verdict.UNPROTECTED, "reporting", 0));
+        assertThat(VerdictListBody.decode(json).brokers())
+                .containsExactly(new BrokerCheck(broker(Verdict.UNPROTECTED, "reporting", 0), List.of()));
+    }
+
+    @Test
+    void eachFormatHasTheExceptionsWhichDoNotChangeTheExitCode() {
+        responds(broker(Verdict.PROTECTED, "reporting", 0));
+        uncovered = List.of(
+                new Uncovered("late-commits", "=Late.", "Commit.", List.of("m:1"), List.of("a", "b\u001b"), 1_002, 550),
+                new Uncovered("pop-records", "POP.", "Unset.", List.of("m:1", "s:1"), List.of(), 0, -1));
+
+        CommandRun text = command("check");
+        assertThat(text.exitCode()).isEqualTo(ExitCode.DONE);
+        assertThat(text.out())
+                .containsSubsequence(
+                        "b: PROTECTED, with 2 exceptions",
+                        "4 with it, plus up to 550 that pull consumers have not committed, and not counting the other",
+                        "Not covered: =Late. 1,002 groups: a, b\\u001b and 1,000 more.",
+                        "Remedy: Commit.",
+                        "Not covered: POP. On m:1, s:1.",
+                        "Remedy: Unset.");
+        assertThat(command("check -o csv").out())
+                .contains(",memberVerdict,uncoveredKinds,uncoveredRepeats,uncovered\n")
+                .contains(",PROTECTED,late-commits; pop-records,-1,\"'=Late. 1,002 groups: a, b\\u001b and")
+                .endsWith("Remedy: Commit. | POP. On m:1, s:1. Remedy: Unset.\"\n");
+        byte[] json = ("{\"brokers\":" + command("check -o json").out() + "}").getBytes(UTF_8);
+        assertThat(VerdictListBody.decode(json).brokers().get(0).uncovered()).isEqualTo(uncovered);
+    }
+
+    @Test
+    void theFigureIsQualifiedWithoutACount() {
+        responds(broker(Verdict.PROTECTED, "reporting", 0));
+        uncovered = List.of(new Uncovered("late-commits", "Late.", "Commit.", List.of("m:1"), List.of(), 1, -1));
+        assertThat(command("check").out())
+                .contains("4 with it, plus the messages that pull consumers have not committed.", "Late. 1 group.");
+        uncovered = List.of(new Uncovered("old-node", "Old.", "Upgrade.", List.of(), List.of(), 0, -1));
+        assertThat(command("check").out()).contains("4 with it, not counting the exceptions.");
     }
 
     @Test

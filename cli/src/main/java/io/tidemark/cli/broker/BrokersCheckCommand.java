@@ -11,7 +11,7 @@ import io.tidemark.client.BusyException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.UnavailableException;
-import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.Verdict;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Shows whether each broker's next failover is protected.",
             "The verdict is PROTECTED, UNPROTECTED or UNKNOWN, with a cause and a remedy."
+                    + " Exceptions name the progress that it does not cover."
                     + " The exit code is 0 if all brokers are protected, 5 if there is no such broker, and otherwise 1."
         },
         footerHeading = "%nExample:%n",
@@ -64,7 +65,7 @@ final class BrokersCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
-        List<BrokerVerdict> brokers;
+        List<BrokerCheck> brokers;
         try (TidemarkClient client = servers.client()) {
             brokers = wait.isZero() ? read(client) : await(client);
         }
@@ -88,7 +89,7 @@ final class BrokersCheckCommand implements Callable<Integer> {
      * Polls until every member has confirmed its protection, because the last report of a process that was just killed
      * still looks healthy. Only that confirmation can exceed the wait, and at most until the report expires.
      */
-    private List<BrokerVerdict> await(TidemarkClient client) throws TidemarkException, InterruptedException {
+    private List<BrokerCheck> await(TidemarkClient client) throws TidemarkException, InterruptedException {
         long startNanos = System.nanoTime();
         Set<String> shown = new HashSet<>();
         while (true) {
@@ -96,11 +97,12 @@ final class BrokersCheckCommand implements Callable<Integer> {
             boolean isOver = elapsedMillis >= wait.toMillis();
             List<String> obstacles;
             try {
-                List<BrokerVerdict> brokers = read(client);
+                List<BrokerCheck> brokers = read(client);
                 if (areProtected(brokers) ? areNewerThan(brokers, elapsedMillis) : isOver) {
                     return brokers;
                 }
                 obstacles = brokers.stream()
+                        .map(BrokerCheck::verdict)
                         .filter(broker -> broker.verdict() != Verdict.PROTECTED)
                         .map(broker -> broker.broker() + " is " + broker.verdict() + " (" + broker.kind() + ")")
                         .toList();
@@ -119,19 +121,20 @@ final class BrokersCheckCommand implements Callable<Integer> {
         }
     }
 
-    private List<BrokerVerdict> read(TidemarkClient client) throws TidemarkException {
-        return client.checkBrokers().stream()
-                .filter(broker -> name == null || broker.broker().equals(name))
+    private List<BrokerCheck> read(TidemarkClient client) throws TidemarkException {
+        return client.checkBrokerCoverage().stream()
+                .filter(check -> name == null || check.verdict().broker().equals(name))
                 .toList();
     }
 
-    private static boolean areProtected(List<BrokerVerdict> brokers) {
-        return !brokers.isEmpty() && brokers.stream().allMatch(broker -> broker.verdict() == Verdict.PROTECTED);
+    private static boolean areProtected(List<BrokerCheck> brokers) {
+        return !brokers.isEmpty()
+                && brokers.stream().map(BrokerCheck::verdict).allMatch(broker -> broker.verdict() == Verdict.PROTECTED);
     }
 
-    private static boolean areNewerThan(List<BrokerVerdict> brokers, long ageMillis) {
+    private static boolean areNewerThan(List<BrokerCheck> brokers, long ageMillis) {
         return brokers.stream()
-                .flatMap(broker -> broker.members().stream())
+                .flatMap(check -> check.verdict().members().stream())
                 .allMatch(member -> member.reportAgeMillis() < ageMillis);
     }
 }

@@ -6,8 +6,10 @@ import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.BrokerVerdict.Member;
+import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,22 +38,24 @@ final class VerdictRows {
 
     private VerdictRows() {}
 
-    static void print(Terminal terminal, OutputOption output, List<BrokerVerdict> brokers) throws IOException {
+    static void print(Terminal terminal, OutputOption output, List<BrokerCheck> brokers) throws IOException {
         if (output.forPeople()) {
             for (int i = 0; i < brokers.size(); i++) {
                 terminal.out().print(i == 0 ? "" : System.lineSeparator());
                 printText(terminal.out(), brokers.get(i));
-                printMembers(terminal, output, brokers.get(i).members());
+                printMembers(terminal, output, brokers.get(i).verdict().members());
             }
-            if (brokers.stream().anyMatch(VerdictRows::hasFigure)) {
+            if (brokers.stream().map(BrokerCheck::verdict).anyMatch(VerdictRows::hasFigure)) {
                 terminal.say(
                         "The repeats count consumers that restart or rebalance. A consumer that keeps its queues continues from its own memory.");
             }
         } else if (output.format() == OutputFormat.json) {
-            try (RowPrinter rows = output.rows(terminal, columns(List.of("members")))) {
-                for (BrokerVerdict broker : brokers) {
+            try (RowPrinter rows = output.rows(terminal, columns(List.of("members"), List.of("uncovered")))) {
+                for (BrokerCheck check : brokers) {
+                    BrokerVerdict broker = check.verdict();
                     List<@Nullable Object> cells = cells(broker, broker.skippedGroups());
                     cells.add(broker.members());
+                    cells.add(check.uncovered());
                     rows.row(cells.toArray());
                 }
             }
@@ -68,22 +72,26 @@ final class VerdictRows {
         }
     }
 
-    private static void printCsv(Terminal terminal, OutputOption output, List<BrokerVerdict> brokers)
-            throws IOException {
-        try (RowPrinter rows = output.rows(terminal, columns(MEMBER_COLUMNS))) {
-            for (BrokerVerdict broker : brokers) {
+    private static void printCsv(Terminal terminal, OutputOption output, List<BrokerCheck> brokers) throws IOException {
+        try (RowPrinter rows = output.rows(terminal, columns(MEMBER_COLUMNS, UncoveredText.COLUMNS))) {
+            for (BrokerCheck check : brokers) {
+                BrokerVerdict broker = check.verdict();
                 for (Member member : broker.members()) {
                     List<@Nullable Object> cells =
                             cells(broker, new FreeText(String.join("; ", broker.skippedGroups())));
                     cells.addAll(cells(member));
+                    cells.addAll(UncoveredText.cells(check.uncovered()));
                     rows.row(cells.toArray());
                 }
             }
         }
     }
 
-    private static void printText(PrintWriter out, BrokerVerdict broker) {
-        out.println(broker.broker() + ": " + broker.verdict());
+    private static void printText(PrintWriter out, BrokerCheck check) {
+        BrokerVerdict broker = check.verdict();
+        List<Uncovered> uncovered = check.uncovered();
+        out.println(broker.broker() + ": " + broker.verdict()
+                + (uncovered.isEmpty() ? "" : ", with " + ChangePlan.count(uncovered.size(), "exception")));
         printCause(out, broker.cause(), broker.remedy());
         for (Member member : broker.members()) {
             if (member.verdict() != Verdict.PROTECTED && !broker.cause().startsWith(member.cause())) {
@@ -97,13 +105,18 @@ final class VerdictRows {
         if (hasFigure(broker)) {
             out.printf(
                     Locale.ROOT,
-                    "  A %s now would repeat about %s without Tidemark, and %,d with it%s.%n",
+                    "  A %s now would repeat about %s without Tidemark, and %,d with it%s%s.%n",
                     broker.judgedBy(),
                     ChangePlan.count(broker.repeatsWithout(), "message"),
                     broker.repeatsWith(),
                     broker.members().stream().anyMatch(member -> member.mode().equals("observe"))
                             ? " (with tidemarkMode=full)"
-                            : "");
+                            : "",
+                    UncoveredText.besideFigure(uncovered));
+        }
+        for (Uncovered each : uncovered) {
+            out.println("  Not covered: " + new FreeText(UncoveredText.describe(each)));
+            out.println("    Remedy: " + new FreeText(each.remedy()));
         }
         out.println();
     }
@@ -119,8 +132,10 @@ final class VerdictRows {
         return broker.repeatsWithout() >= 0 && broker.repeatsWith() >= 0;
     }
 
-    private static List<String> columns(List<String> more) {
-        return Stream.concat(BROKER_COLUMNS.stream(), more.stream()).toList();
+    private static List<String> columns(List<String> ofMembers, List<String> ofExceptions) {
+        return Stream.of(BROKER_COLUMNS, ofMembers, ofExceptions)
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static List<@Nullable Object> cells(BrokerVerdict broker, Object skippedGroups) {

@@ -104,11 +104,14 @@ class BrokerListRequestsTest {
             assertThat(billing.checkBrokers().get(0))
                     .extracting(BrokerVerdict::kind, BrokerVerdict::skippedGroups)
                     .containsExactly("vanished", List.of());
+            assertThat(billing.checkBrokerCoverage().get(0).uncovered().get(0).groups())
+                    .isEmpty();
         }
         ops.retireBrokerMembers("broker-a");
         assertThat(ops.checkBrokers().get(0))
                 .extracting(BrokerVerdict::judgedBy, BrokerVerdict::skippedGroups)
                 .containsExactly("restart", List.of("a.b"));
+        assertThat(ops.checkBrokerCoverage().get(0).uncovered().get(0).groups()).containsExactly("caches");
     }
 
     @Test
