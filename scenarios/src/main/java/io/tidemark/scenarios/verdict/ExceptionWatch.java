@@ -1,0 +1,57 @@
+package io.tidemark.scenarios.verdict;
+
+import static java.util.stream.Collectors.toMap;
+
+import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.protocol.verdict.Uncovered;
+import io.tidemark.core.protocol.verdict.Verdict;
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.failover.report.Machine;
+import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.Stage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.awaitility.Awaitility;
+
+/** Checks the exceptions to the verdict of a stage's only broker. */
+record ExceptionWatch(Stage stage) {
+
+    /** Waits for PROTECTED with exactly these kinds and their groups. The command line must show them, and exit with 0. */
+    void expect(String label, Map<String, List<String>> groupsByKind) throws InterruptedException {
+        stage.report().check(label + ": PROTECTED, with the exceptions " + groupsByKind, () -> {
+            BrokerCheck check = await(
+                    label,
+                    each -> each.verdict().verdict() == Verdict.PROTECTED
+                            && each.uncovered().stream()
+                                    .collect(toMap(Uncovered::kind, Uncovered::groups))
+                                    .equals(groupsByKind));
+            EndedProgram command = EndedProgram.of(List.of(
+                    Machine.tree().resolve("scripts/tidemark").toString(),
+                    "brokers",
+                    "check",
+                    "--wait=1m",
+                    "--server=" + stage.tidemark().servers()));
+            String said = command.said();
+            stage.report().note(said);
+            Report.requireEqual("the exit code", command.code(), 0);
+            Report.requireEqual("the figure is unqualified", said.contains(" with it."), groupsByKind.isEmpty());
+            Report.requireEqual("exceptions are mentioned", said.contains("exception"), !groupsByKind.isEmpty());
+            for (Uncovered each : check.uncovered()) {
+                for (String part : List.of(each.description(), each.remedy(), String.join(", ", each.groups()))) {
+                    Report.requireEqual("'" + part + "' is shown", said.contains(part), true);
+                }
+            }
+        });
+    }
+
+    BrokerCheck await(String what, Predicate<BrokerCheck> condition) {
+        return Awaitility.await(what)
+                .atMost(ClusterNode.PATIENCE)
+                .pollInterval(Duration.ofMillis(200))
+                .ignoreExceptions()
+                .until(() -> stage.tidemark().client().checkBrokerCoverage().get(0), condition);
+    }
+}
