@@ -11,13 +11,18 @@ import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
-import io.tidemark.scenarios.traffic.Consumer;
+import io.tidemark.scenarios.traffic.Journal;
+import io.tidemark.scenarios.traffic.LitePullConsumerMain;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Traffic;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Adds groups that the verdict does not cover to a broker with a push consumer, and removes them again.
@@ -41,8 +46,8 @@ record UncoveredGroups(String name, boolean replicated) implements Scenario {
         ExceptionWatch exceptions = new ExceptionWatch(stage);
         exceptions.expect("a push consumer", Map.of());
 
-        Consumer polling = start(side, master, "polling", Protocol.LITE_PULL);
-        start(side, master, "tuned", Protocol.LITE_PULL_TUNED);
+        JavaProcess polling = startLitePull(side, master, "polling", Protocol.LITE_PULL);
+        startLitePull(side, master, "tuned", Protocol.LITE_PULL_TUNED);
         JavaProcess broadcasting = startBroadcasting(side, master, "caches");
         exceptions.expect(
                 "three more groups",
@@ -56,10 +61,10 @@ record UncoveredGroups(String name, boolean replicated) implements Scenario {
                                     check -> check.uncovered().stream().anyMatch(each -> each.repeats() > 100)));
         }
         // By then, its timer has fired several times.
-        polling.awaitMore(4_000);
+        awaitDeliveries(side, polling, "polling", 5_000);
         broadcasting.close();
         exceptions.expect("the broadcasting group has left", Map.of(Uncovered.LATE_COMMITS, List.of("polling")));
-        polling.kill();
+        polling.close();
         exceptions.expect("only the push and the tuned group remain", Map.of());
     }
 
@@ -77,26 +82,55 @@ record UncoveredGroups(String name, boolean replicated) implements Scenario {
         return broker;
     }
 
-    private static Consumer start(Side side, Broker master, String group, Protocol protocol) throws IOException {
-        master.admin().createGroup(group);
-        String nameServer = side.stage().nameServer().address();
-        Consumer consumer = side.stage()
-                .own(new Consumer(side.directory().resolve(group), protocol, nameServer, side.topic(), group));
-        consumer.start();
-        consumer.awaitMore(100);
+    /** A lite pull consumer of RocketMQ 5 sends a request that 4.9 does not know, so that broker gets its own client. */
+    private JavaProcess startLitePull(Side side, Broker master, String group, Protocol protocol) throws IOException {
+        JavaProcess consumer = start(
+                side,
+                master,
+                group,
+                replicated ? List.of() : Distribution.V4_9.jars(),
+                LitePullConsumerMain.class.getName(),
+                protocol.name(),
+                side.stage().nameServer().address(),
+                side.topic(),
+                group,
+                journal(side, group).toString(),
+                "false");
+        awaitDeliveries(side, consumer, group, 100);
         return consumer;
     }
 
     private static JavaProcess startBroadcasting(Side side, Broker master, String group) throws IOException {
+        String nameServer = side.stage().nameServer().address();
+        return start(
+                side,
+                master,
+                group,
+                List.of(),
+                BroadcastingConsumerMain.class.getName(),
+                nameServer,
+                side.topic(),
+                group);
+    }
+
+    private static JavaProcess start(Side side, Broker master, String group, List<Path> jars, String... command)
+            throws IOException {
         master.admin().createGroup(group);
-        return side.stage()
-                .own(JavaProcess.start(
-                        Files.createDirectories(side.directory().resolve(group)),
-                        System.getProperty("java.class.path"),
-                        List.of(
-                                BroadcastingConsumerMain.class.getName(),
-                                side.stage().nameServer().address(),
-                                side.topic(),
-                                group)));
+        String classPath = Stream.concat(
+                        jars.stream().map(Path::toString), Stream.of(System.getProperty("java.class.path")))
+                .collect(Collectors.joining(File.pathSeparator));
+        Path home = Files.createDirectories(side.directory().resolve(group));
+        return side.stage().own(JavaProcess.start(home, classPath, List.of(command)));
+    }
+
+    private static void awaitDeliveries(Side side, JavaProcess consumer, String group, int count) {
+        Journal journal = new Journal(journal(side, group));
+        consumer.await(
+                group + " has received " + count + " messages",
+                () -> journal.deliveries().size() >= count);
+    }
+
+    private static Path journal(Side side, String group) {
+        return side.directory().resolve(group).resolve("journal");
     }
 }
