@@ -17,6 +17,7 @@ import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.EventsBody.Change;
 import io.tidemark.core.protocol.EventsBody.Event;
+import io.tidemark.core.protocol.verdict.Uncovered;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -64,7 +65,12 @@ class PageLayoutTest extends PageInBrowser {
                 "/api/v1/history",
                 history,
                 "/api/v1/verdicts",
-                verdicts(verdict(NAME, "UNPROTECTED", NAME).put("repeatsWithout", LARGE)),
+                verdicts(verdict(NAME, "UNPROTECTED", NAME)
+                        .put("repeatsWithout", LARGE)
+                        .putPOJO(
+                                "uncovered",
+                                List.of(new Uncovered(
+                                        "late-commits", NAME, NAME, List.of(), List.of(NAME), 2, LARGE)))),
                 "/api/v1/brokers/history/",
                 brokerHistory("takeover: " + NAME + " (event=promotion from=" + NAME + ")"),
                 "/api/v1/brokers",

@@ -17,16 +17,16 @@ public record VerdictListBody(List<BrokerCheck> brokers) {
         brokers = List.copyOf(brokers);
     }
 
-    private record VerdictFields(List<BrokerVerdict> brokers) {
+    record VerdictFields(List<BrokerVerdict> brokers) {
         VerdictFields {
             brokers = List.copyOf(brokers);
         }
     }
 
-    private record AddedFields(List<Added> brokers) {}
+    record AddedFields(List<Added> brokers) {}
 
     /** @param uncovered null from a node of 0.4.0 */
-    private record Added(@Nullable List<Uncovered> uncovered) {
+    record Added(@Nullable List<Uncovered> uncovered) {
         Added {
             uncovered = uncovered == null ? null : List.copyOf(uncovered);
         }
