@@ -107,17 +107,17 @@ final class RocketMqCoverage implements Coverage {
         paces.keySet().retainAll(topics.keySet());
         Set<String> late = new HashSet<>();
         long uncommitted = 0;
+        boolean isKnown = pullOffsets != null;
         for (String group : topics.keySet()) {
             CommitPace pace = paces.computeIfAbsent(group, absent -> new CommitPace(this::fetched));
             pace.follow(rows.getOrDefault(group, Collections.emptySet()));
             if (!pace.isPrompt()) {
                 late.add(group);
                 uncommitted += pace.uncommitted();
+                isKnown &= pace.hasPositions();
             }
         }
         if (!late.isEmpty()) {
-            boolean isKnown = pullOffsets != null
-                    && late.stream().allMatch(group -> paces.get(group).hasPositions());
             found.add(Gap.LATE_COMMITS.foundIn(late, isKnown ? uncommitted : Forecast.NO_FIGURE));
         }
     }
