@@ -5,10 +5,13 @@ import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.port.OwnService;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.port.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Paths;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -24,6 +27,7 @@ final class RocketMqBroker implements Broker {
     private final RocketMqLog log;
     private final StoreFiles files;
     private final RocketMqDelayLevels delayLevels;
+    private final List<OwnService> ownServices = new ArrayList<>();
     private final boolean controllerMode;
     private final boolean slaveMayAct;
     private final ReflectiveAccess.@Nullable Call isIsolated;
@@ -72,6 +76,10 @@ final class RocketMqBroker implements Broker {
         Object member = log.dledgerState();
         this.dledger = member == null ? null : dledgerRole(member);
         this.endAtStart = dledger == null ? log.end() : -1;
+        ownServices.add(new TransactionChecks(offsets, log));
+        if (ReflectiveAccess.optionalField(controller, "ackMessageProcessor").get() != null) {
+            ownServices.addAll(PopRetries.install(controller, this));
+        }
     }
 
     @Override
@@ -195,6 +203,11 @@ final class RocketMqBroker implements Broker {
     @Override
     public DelayLevels delayLevels() {
         return delayLevels;
+    }
+
+    @Override
+    public List<OwnService> ownServices() {
+        return ownServices;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.tidemark.broker.sync;
 
-import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.master.MasterTerm;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Notice;
@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides until when requests and delayed messages wait for Tidemark's offsets. The wait has a bound in every role, except for
+ * Decides until when requests and the broker's own services wait for Tidemark's offsets. The wait has a bound in every role, except for
  * requests in strict mode. Guarded by the {@link Replicator}, except for the {@link #gate}.
  */
 final class AttachWait {
@@ -69,8 +69,11 @@ final class AttachWait {
             serveWithoutRole();
         }
         gate.update(gateMode(nanos), nanos);
-        if (isOverdue(context.delivery.poll(nanos), nanos) || (master != null && over)) {
-            context.delivery.release(master == null ? DelayOffsets.NONE : master.takenDelays());
+        long heldNanos = context.delivery.poll(nanos);
+        OwnProgress taken = master == null ? OwnProgress.NONE : master.taken();
+        context.services.advance(taken.cursors);
+        if (isOverdue(heldNanos, nanos) || (master != null && over)) {
+            context.delivery.release(taken.delays);
         }
     }
 

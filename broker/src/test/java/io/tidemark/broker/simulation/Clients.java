@@ -42,7 +42,9 @@ final class Clients {
 
     void produceDelayed(SimulatedBroker broker, int messages) {
         for (int i = 0; i < messages; i++) {
-            world.oracle.delays.scheduled(world.append(broker.store, DelayLevels.TOPIC, 0), world.millis);
+            Message message = world.append(broker.store, DelayLevels.TOPIC, 0);
+            world.oracle.delays.scheduled(message, world.millis);
+            world.oracle.retries.scheduled(message, world.millis);
         }
     }
 

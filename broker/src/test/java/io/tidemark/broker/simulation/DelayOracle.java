@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks where a broker starts to deliver delayed messages against where its stock twin starts, by the rules of {@link Oracle}.
+ * Checks where a broker starts to deliver delayed messages or retries against where its stock twin starts, by the rules of {@link Oracle}.
  * A message counts as delivered only on a log that has one of its copies.
  */
 final class DelayOracle {
     private final World world;
+    private final Position position;
     private final Map<Message, Long> dueMillis = new HashMap<>();
     private final Map<Message, List<Message>> copies = new HashMap<>();
 
@@ -28,7 +29,8 @@ final class DelayOracle {
     /** The logical time at which an operator last restored Tidemark, which brings back the offsets from before a file was put back. */
     int restoredAt;
 
-    DelayOracle(World world) {
+    DelayOracle(World world, Position position) {
+        this.position = position;
         this.world = world;
     }
 
@@ -36,18 +38,28 @@ final class DelayOracle {
         dueMillis.put(message, millis + SimulatedDelayLevels.DELAY_MILLIS);
     }
 
-    boolean isDue(Message message, long millis) {
+    private boolean isDue(Message message, long millis) {
         return Objects.requireNonNull(dueMillis.get(message)) <= millis;
     }
 
-    void delivered(Message message, Message copy) {
-        copies.computeIfAbsent(message, key -> new ArrayList<>()).add(copy);
-    }
-
-    /** Records that a broker has delivered all messages before an offset. */
-    void advanced(SimulatedBroker broker, long offset) {
-        Move move = Move.NONE.then(world.newId(), Move.Kind.COMMIT, offset, broker.store, Position.DELAYS);
-        world.oracle.protection.moved(broker, Position.DELAYS, move);
+    /** Lets a broker write a copy of each due message to a topic, and returns its new offsets. */
+    Delays deliver(SimulatedBroker broker, List<Message> queue, Delays table, boolean isFirst, String topic) {
+        if (isFirst) {
+            check(broker, queue, table);
+            followed.add(table.putBack());
+        }
+        int due = (int)
+                queue.stream().filter(message -> isDue(message, world.millis)).count();
+        int next = (int) table.own();
+        for (; next < due; next++) {
+            copies.computeIfAbsent(queue.get(next), key -> new ArrayList<>()).add(world.append(broker.store, topic, 0));
+        }
+        boolean moved = next > table.own();
+        if (moved) {
+            Move move = Move.NONE.then(world.newId(), Move.Kind.COMMIT, (long) due, broker.store, position);
+            world.oracle.protection.moved(broker, position, move);
+        }
+        return new Delays(next, Math.max(due, table.twin()), 0, moved ? broker.store.last() : table.dependency());
     }
 
     private boolean isDelivered(Message message, Store store) {
@@ -67,14 +79,13 @@ final class DelayOracle {
     }
 
     /** @throws Violation if the broker starts to deliver at an offset that breaks a promise */
-    void check(SimulatedBroker broker, List<Message> queue, Delays table) {
+    private void check(SimulatedBroker broker, List<Message> queue, Delays table) {
         Oracle oracle = world.oracle;
-        Start start = new Start(broker, Position.DELAYS, queue, table.own(), (int) table.own(), (int) table.twin());
+        Start start = new Start(broker, position, queue, table.own(), (int) table.own(), (int) table.twin());
         world.trace(start::toString);
         Set<Exemption> used = EnumSet.noneOf(Exemption.class);
-        Optional.ofNullable(oracle.protection.exemption(broker, Position.DELAYS))
-                .ifPresent(used::add);
-        long floor = oracle.floor(Position.DELAYS, queue, oracle.protection.owed(broker, Position.DELAYS));
+        Optional.ofNullable(oracle.protection.exemption(broker, position)).ifPresent(used::add);
+        long floor = oracle.floor(position, queue, oracle.protection.owed(broker, position));
         for (int at = 0; at < queue.size(); at++) {
             boolean delivered = isDelivered(queue.get(at), broker.store);
             boolean putBack = !followed.contains(table.putBack()) && table.putBack() > restoredAt;
@@ -91,9 +102,5 @@ final class DelayOracle {
             }
         }
         used.forEach(oracle::exempt);
-    }
-
-    void followed(int putBack) {
-        followed.add(putBack);
     }
 }

@@ -3,7 +3,7 @@ package io.tidemark.broker.simulation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a broker and its stock twin have delivered the messages of delay level 1.
+ * How far a broker and its stock twin have delivered the messages of delay level 1, or have written their retries.
  *
  * @param putBack the id of the operator's act that put these offsets back, or 0
  * @param dependency the log's last message when the broker's own offset was written

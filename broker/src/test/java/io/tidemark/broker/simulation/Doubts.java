@@ -38,8 +38,7 @@ final class Doubts {
         for (Position queue : position.sharingStamp()) {
             Move own = broker.tables.twin(queue);
             Move witnessed = ancestry.witnessed.get(queue);
-            if (position.equals(Position.DELAYS)
-                    || (own.id() > broker.duty.id && !broker.isSlave() && protection.hasLoaded(broker))) {
+            if (position.isOwn() || (own.id() > broker.duty.id && !broker.isSlave() && protection.hasLoaded(broker))) {
                 continue;
             }
             if (witnessed == null

@@ -26,6 +26,7 @@ final class Oracle {
     final NoticeRules notices;
     final Pledges pledges;
     final DelayOracle delays;
+    final DelayOracle retries;
 
     /** Whether all faults have been healed, so that no exemption from the second promise may be left. */
     boolean healed;
@@ -44,7 +45,8 @@ final class Oracle {
         this.protection = new Protection(world);
         this.notices = new NoticeRules(world);
         this.pledges = new Pledges(world);
-        this.delays = new DelayOracle(world);
+        this.delays = new DelayOracle(world, Position.DELAYS);
+        this.retries = new DelayOracle(world, Position.RETRIES);
     }
 
     void exempt(Exemption exemption) {

@@ -24,6 +24,9 @@ record Position(String topic, String group, int queueId) {
     /** Stands for the offset of the one delay level. */
     static final Position DELAYS = new Position(DelayLevels.TOPIC, "broker", 0);
 
+    /** Stands for the cursor of the one service, which reads the same queue. */
+    static final Position RETRIES = new Position(DelayLevels.TOPIC, "service", 0);
+
     /** The positions of all groups. Two of their rows share a reset stamp. */
     static final List<Position> ALL = GROUPS.stream()
             .flatMap(group -> Stream.concat(ofGroup(group).stream(), Stream.of(ofRetries(group))))
@@ -51,6 +54,11 @@ record Position(String topic, String group, int queueId) {
     /** Returns the positions whose rows have the same reset stamp as this one's, by the hash of the stored format. */
     List<Position> sharingStamp() {
         return BY_STAMP.getOrDefault(bucket(), List.of());
+    }
+
+    /** Whether this stands for the broker's own progress. */
+    boolean isOwn() {
+        return topic.equals(DelayLevels.TOPIC);
     }
 
     private int bucket() {

@@ -284,7 +284,7 @@ final class Protection {
         Ancestry ancestry = broker.tables.ancestry;
         ancestry.written(duty, world.millis);
         if (ancestry.mergedAt == 0
-                && !position.equals(Position.DELAYS)
+                && !position.isOwn()
                 && (broker.isSlave() ? ancestry.relatedAt == 0 : !hasLoaded(broker))) {
             ancestry.mergedAt = -1;
         }

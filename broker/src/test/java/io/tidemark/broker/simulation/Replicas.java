@@ -187,6 +187,7 @@ final class Replicas {
                     && waiting.to.equals(world.masterHost.broker)
                     && !waiting.to.paused) {
                 copyOffsets(broker, waiting.to);
+                waiting.to.retries.loaded();
                 world.oracle.stock.findStrays(waiting.to);
                 world.oracle.protection.copiedLate(broker, waiting.to);
                 world.oracle.protection.doubts.gaveLateCopy(broker);

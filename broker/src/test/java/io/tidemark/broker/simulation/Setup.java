@@ -57,6 +57,10 @@ record Setup(
         PUBLISHED_BEFORE_WRITTEN,
         /** Offsets are sent before the log is on disk. */
         PUBLISHED_BEFORE_FLUSHED,
+        /** A service's cursor passes messages whose copies it has not written. */
+        CURSOR_AHEAD_OF_WORK,
+        /** A service begins before the master has loaded. */
+        SERVICE_NOT_HELD,
         /** A reset made in Tidemark does not reach the table. */
         RESET_DROPPED,
         /** A reset made in Tidemark reaches the table with half its offset. */

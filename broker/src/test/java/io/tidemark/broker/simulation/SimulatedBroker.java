@@ -6,11 +6,13 @@ import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.port.OwnService;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.port.StoreFiles;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.Tidemark;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +38,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     final @Nullable Replicator plugin;
 
     final SimulatedDelayLevels delays;
+    final SimulatedRetries retries;
     final boolean observes;
     final boolean startedEmpty;
     final Set<Position> pendingResets = new HashSet<>();
@@ -80,6 +83,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.startMillis = world.millis;
         this.observes = host.jar == Host.Jar.OBSERVING;
         this.delays = new SimulatedDelayLevels(world, store);
+        this.retries = new SimulatedRetries(world, this);
         this.log = new SimulatedLog(
                 store, world.setup, () -> world.replicas.replicatedEnd(this), () -> interfere("flushes the log"));
         this.files = new SimulatedFiles(store, world.setup);
@@ -134,8 +138,10 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         world.oracle.protection.roleChanged(this, wasSlave);
         if (next.equals(Role.SLAVE)) {
             justSaved |= delays.stop();
+            retries.stop();
         } else {
             delays.start(next.equals(Role.ACTING_MASTER));
+            retries.start(next.equals(Role.ACTING_MASTER));
         }
         if (plugin != null) {
             plugin.tick();
@@ -170,6 +176,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
             delays.save();
         }
         delays.run(this);
+        retries.run();
         if (age % 1_000 == 0) {
             runReleased();
         }
@@ -256,6 +263,11 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     @Override
     public DelayLevels delayLevels() {
         return delays;
+    }
+
+    @Override
+    public List<OwnService> ownServices() {
+        return List.of(retries);
     }
 
     @Override

@@ -91,25 +91,9 @@ final class SimulatedDelayLevels implements DelayLevels {
             return;
         }
         List<Message> queue = queue();
-        DelayOracle oracle = world.oracle.delays;
-        if (!begun) {
-            begun = true;
-            oracle.check(broker, queue, table);
-            oracle.followed(table.putBack());
-        }
-        int due = (int) queue.stream()
-                .filter(message -> oracle.isDue(message, world.millis))
-                .count();
-        int next = (int) table.own();
-        for (; next < due; next++) {
-            oracle.delivered(queue.get(next), world.append(store, COPIES, 0));
-        }
-        boolean moved = next > table.own();
-        if (moved) {
-            oracle.advanced(broker, due);
-        }
-        table = new Delays(next, Math.max(due, table.twin()), 0, moved ? store.last() : table.dependency());
-        idleAt = next == queue.size() ? store.readable : -1;
+        table = world.oracle.delays.deliver(broker, queue, table, !begun, COPIES);
+        begun = true;
+        idleAt = table.own() == queue.size() ? store.readable : -1;
     }
 
     @Override

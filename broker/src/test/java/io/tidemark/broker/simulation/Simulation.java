@@ -94,6 +94,7 @@ final class Simulation {
             case RESTORE_TIDEMARK -> {
                 tidemark.restore();
                 world.oracle.delays.restoredAt = world.newId();
+                world.oracle.retries.restoredAt = world.oracle.delays.restoredAt;
                 protection.dataReplaced(true);
             }
             case FORGET_BROKER -> {
@@ -210,6 +211,10 @@ final class Simulation {
                 // The operator has read the file, and wants the offsets that it shows.
                 world.oracle.reset(file, host.store, position, Tables.get(file.own, position));
             }
+        }
+        // Restoring what a failed start has overwritten is no reset.
+        if (!host.store.record.contains(" file=" + old.digest() + " ")) {
+            file.retries = new Delays(old.retries.own(), old.retries.own(), world.newId(), old.retries.dependency());
         }
         host.store.file = file;
         host.store.replaced = true;

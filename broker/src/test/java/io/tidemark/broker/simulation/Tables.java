@@ -18,6 +18,9 @@ final class Tables {
     /** By position, the log's last message when the offset in {@link #own} was written. */
     final Map<Position, Message> dependencies = new HashMap<>();
 
+    /** The row of the {@link SimulatedRetries}. */
+    Delays retries = Delays.NONE;
+
     Ancestry ancestry = new Ancestry();
 
     /** Whether this is a slave's file from before the plug-in saw the copy in it. */
@@ -28,6 +31,7 @@ final class Tables {
         own.forEach((row, offsets) -> copy.own.put(row, new ConcurrentHashMap<>(offsets)));
         copy.twin.putAll(twin);
         copy.dependencies.putAll(dependencies);
+        copy.retries = retries;
         copy.ancestry = ancestry.copy();
         return copy;
     }
@@ -45,6 +49,7 @@ final class Tables {
                 dependencies.put(position, message);
             }
         });
+        retries = other.retries.own() == 0 ? retries : other.retries;
         ancestry = other.ancestry.copy();
     }
 
@@ -76,7 +81,7 @@ final class Tables {
 
     /** Returns a digest of the broker's own table, which is above 0. */
     long digest() {
-        long digest = 0;
+        long digest = retries.own() << 8;
         for (Map.Entry<String, Map<Integer, Long>> row : own.entrySet()) {
             for (Map.Entry<Integer, Long> queue : row.getValue().entrySet()) {
                 long word = (31L * row.getKey().hashCode() + queue.getKey()) * 0x9e3779b97f4a7c15L + queue.getValue();

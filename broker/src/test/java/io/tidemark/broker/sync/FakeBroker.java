@@ -6,22 +6,26 @@ import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.port.OwnService;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.port.SavedFile;
 import io.tidemark.broker.sync.port.StoreFiles;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A broker in memory, whose queues all have the same length. Its log positions count messages. */
-final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles, SavedFile {
+public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles, SavedFile {
     private static final int STORE_FIELD = 4;
 
     final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();
     final Set<String> pendingResets = ConcurrentHashMap.newKeySet();
     final FakeDelayLevels delayLevels = new FakeDelayLevels();
     final MemoryJournal standbyFile = new MemoryJournal();
+    final List<OwnService> services = new ArrayList<>();
 
     volatile Mode mode = Mode.FULL;
     volatile Role role = Role.master(0);
@@ -140,6 +144,11 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
     @Override
     public DelayLevels delayLevels() {
         return delayLevels;
+    }
+
+    @Override
+    public List<OwnService> ownServices() {
+        return services;
     }
 
     @Override

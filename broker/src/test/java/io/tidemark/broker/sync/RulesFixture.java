@@ -3,8 +3,8 @@ package io.tidemark.broker.sync;
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.Checkpoint;
-import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Lineage;
+import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
@@ -31,7 +31,7 @@ abstract class RulesFixture extends TermFixture {
                 false,
                 List.of(checkpoints),
                 versions,
-                DelayOffsets.NONE,
+                OwnProgress.NONE,
                 new Stamps(bucket -> stamp),
                 0);
     }

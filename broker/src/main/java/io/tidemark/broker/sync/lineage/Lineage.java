@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.lineage;
 
+import io.tidemark.broker.sync.port.Cursor;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
 public final class Lineage {
     /** Proves nothing. Stands for text that this plug-in cannot read. */
     public static final Lineage EMPTY = new Lineage(
-            "", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), DelayOffsets.NONE, Stamps.NONE, 0);
+            "", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), OwnProgress.NONE, Stamps.NONE, 0);
 
     private static final int LENGTH_MAX = 1_024;
     private static final int VERSIONS_MAX = 6;
@@ -30,7 +31,7 @@ public final class Lineage {
     private static final Pattern TEXT = Pattern.compile("1 cluster=(\\S*) store=(" + NUMBER + "):(" + NUMBER
             + ") seen=(" + NUMBER + ") pop=([01]) log=" + PAIRS + " table=" + PAIRS + "(?: delay=((?:[0-9a-z]{1,4}:"
             + NUMBER + ",)*+))?" + "(?: stamps=((?:[0-9a-v]:" + NUMBER + ",){0,32}))?(?: deleted=(" + NUMBER
-            + "))?(?: .*)?");
+            + "))?(?: own=((?:[0-9a-z]{1,8}:" + NUMBER + ":" + NUMBER + ",)*+))?(?: .*)?");
 
     /** The {@code brokerClusterName}, as {@link #clusterName} writes it. */
     public final String cluster;
@@ -50,6 +51,9 @@ public final class Lineage {
     /** The delayed messages whose copies the first checkpoint covers. The text has the lowest levels, as many as fit. */
     public final DelayOffsets delays;
 
+    /** Likewise for the broker's other services. The text has those that fit after all other fields. */
+    public final Cursors cursors;
+
     /** The text has them only if they fit after the delay offsets. */
     public final Stamps stamps;
     /** The end of the log when a master last deleted a topic, or 0. */
@@ -63,12 +67,13 @@ public final class Lineage {
             boolean localPopRecords,
             List<Checkpoint> checkpoints,
             List<Version> versions,
-            DelayOffsets delays,
+            OwnProgress progress,
             Stamps stamps,
             long topicDeletedPosition) {
         this.topicDeletedPosition = topicDeletedPosition;
         this.stamps = stamps;
-        this.delays = delays;
+        this.delays = progress.delays;
+        this.cursors = progress.cursors;
         this.cluster = cluster;
         this.store = store;
         this.saves = saves;
@@ -80,7 +85,16 @@ public final class Lineage {
 
     public Lineage withCheckpoints(List<Checkpoint> others) {
         return new Lineage(
-                cluster, store, saves, seen, localPopRecords, others, versions, delays, stamps, topicDeletedPosition);
+                cluster,
+                store,
+                saves,
+                seen,
+                localPopRecords,
+                others,
+                versions,
+                progress(),
+                stamps,
+                topicDeletedPosition);
     }
 
     public Lineage withVersions(List<Version> others) {
@@ -92,9 +106,13 @@ public final class Lineage {
                 localPopRecords,
                 checkpoints,
                 others,
-                delays,
+                progress(),
                 stamps,
                 topicDeletedPosition);
+    }
+
+    private OwnProgress progress() {
+        return new OwnProgress(delays, cursors);
     }
 
     /** Returns a cluster's name in printable ASCII without blanks. */
@@ -126,9 +144,21 @@ public final class Lineage {
                 fields.group(5).equals("1"),
                 pairs(fields.group(6), Checkpoint::new),
                 pairs(fields.group(7), Version::new),
-                new DelayOffsets(delays),
+                new OwnProgress(
+                        new DelayOffsets(delays),
+                        fields.group(11) == null ? Cursors.NONE : parseCursors(fields.group(11))),
                 fields.group(9) == null ? Stamps.NONE : parseStamps(fields.group(9)),
                 fields.group(10) == null ? 0 : Long.parseLong(fields.group(10), RADIX));
+    }
+
+    private static Cursors parseCursors(String text) {
+        Map<String, Cursor> cursors = new HashMap<>();
+        for (StringTokenizer parts = new StringTokenizer(text, ":,"); parts.hasMoreTokens(); ) {
+            cursors.put(
+                    parts.nextToken(),
+                    new Cursor(Long.parseLong(parts.nextToken(), RADIX), Long.parseLong(parts.nextToken(), RADIX)));
+        }
+        return new Cursors(cursors);
     }
 
     private static Stamps parseStamps(String text) {
@@ -170,7 +200,24 @@ public final class Lineage {
         }
         int withoutStamps = text.length();
         appendStamps(text);
-        return text.substring(0, text.length() > lengthMax ? withoutStamps : text.length()) + deleted;
+        text.setLength(text.length() > lengthMax ? withoutStamps : text.length());
+        appendCursors(text.append(deleted));
+        return text.toString();
+    }
+
+    /** Earlier releases read no field after one that they do not know, so this one comes last. */
+    private void appendCursors(StringBuilder text) {
+        String separator = " own=";
+        for (Map.Entry<String, Cursor> service : cursors.byName.entrySet()) {
+            StringBuilder item =
+                    new StringBuilder(separator).append(service.getKey()).append(':');
+            appendPair(item, service.getValue().first, service.getValue().second)
+                    .append(',');
+            if (text.length() + item.length() <= LENGTH_MAX) {
+                text.append(item);
+                separator = "";
+            }
+        }
     }
 
     /** Appends each bucket whose stamp differs from the previous bucket's. */

@@ -2,7 +2,9 @@ package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.progress.MasterCursors;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.term.Context;
 import java.util.ArrayList;
@@ -12,13 +14,17 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The delay offsets of one {@link MasterTerm}: those that it takes from Tidemark, and those that it publishes. */
+/**
+ * The delay offsets of one {@link MasterTerm}: those that it takes from Tidemark, and those that it publishes. The {@link
+ * MasterCursors} are taken and published with them.
+ */
 final class MasterDelays {
     /** How long to wait for the broker to start delivering, which it does at about the time that it becomes master. */
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final Context context;
     private final Role role;
+    private final MasterCursors cursors;
     private final long startedNanos;
     private volatile DelayOffsets taken = DelayOffsets.NONE;
 
@@ -36,6 +42,7 @@ final class MasterDelays {
     MasterDelays(Context context, Role role) {
         this.context = context;
         this.role = role;
+        this.cursors = new MasterCursors(context.broker, context.services, context.notices, role);
         this.isFirst = context.delivery.begun() == null;
         this.startedNanos = context.nanos();
     }
@@ -43,6 +50,7 @@ final class MasterDelays {
     /** Takes what the evidence of an earlier state proves. */
     void preload(Evidence evidence) {
         taken = taken.max(evidence.delaysToTake());
+        cursors.preload(evidence);
     }
 
     /** Takes what the evidence proves. Reports later if it proves less than Tidemark has. */
@@ -56,11 +64,12 @@ final class MasterDelays {
                     "repeatedDelayedMessages=" + taken.leadOver(begun) + " address=" + context.broker.address());
         }
         isFirst = false;
+        cursors.take(evidence);
         Notice objection = evidence.objection();
         onLoaded.add(loaded -> {
             long declined = loaded == null
                     ? 0
-                    : evidence.lineage.delays.leadOver(toPublish().max(loaded));
+                    : evidence.lineage.delays.leadOver(delaysToPublish().max(loaded));
             if (declined > 0) {
                 context.notices.raise(
                         objection, "repeatedDelayedMessages=" + declined + " address=" + context.broker.address());
@@ -75,7 +84,7 @@ final class MasterDelays {
 
     /** Whether the delivery began before later offsets were found. */
     boolean wasLate() {
-        return late;
+        return late || cursors.wasLate();
     }
 
     /** Reports how many deliveries the taken offsets have avoided, once that is known. */
@@ -96,12 +105,16 @@ final class MasterDelays {
     }
 
     /** Thread-safe. */
-    DelayOffsets taken() {
-        return taken;
+    OwnProgress taken() {
+        return new OwnProgress(taken, cursors.taken());
+    }
+
+    OwnProgress toPublish() {
+        return new OwnProgress(delaysToPublish(), cursors.toPublish());
     }
 
     /** An acting master delivers to other brokers, whose logs no checkpoint covers, so it only passes on what it took. */
-    DelayOffsets toPublish() {
+    private DelayOffsets delaysToPublish() {
         DelayOffsets current = role.isActing() ? DelayOffsets.NONE : context.delivery.offsets();
         own = own.max(current);
         return own.max(taken);

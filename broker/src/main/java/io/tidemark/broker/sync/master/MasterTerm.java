@@ -3,7 +3,7 @@ package io.tidemark.broker.sync.master;
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.forecast.Rehearsal;
-import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.port.Environment;
@@ -205,7 +205,7 @@ public final class MasterTerm implements Term {
     }
 
     /** Thread-safe. */
-    public DelayOffsets takenDelays() {
+    public OwnProgress taken() {
         return delays.taken();
     }
 

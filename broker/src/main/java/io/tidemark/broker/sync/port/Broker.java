@@ -1,5 +1,7 @@
 package io.tidemark.broker.sync.port;
 
+import java.util.List;
+
 /** The broker that the plug-in runs in. */
 public interface Broker {
     /** Returns the broker's current role. Does not block. */
@@ -18,6 +20,9 @@ public interface Broker {
     StoreFiles files();
 
     DelayLevels delayLevels();
+
+    /** Returns the same services each time. */
+    List<OwnService> ownServices();
 
     /**
      * Returns where the log ended when the broker got its current role as master. Must be called once for each such role,

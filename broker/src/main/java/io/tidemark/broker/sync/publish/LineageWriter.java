@@ -3,8 +3,8 @@ package io.tidemark.broker.sync.publish;
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.Checkpoint;
-import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Lineage;
+import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.term.Context;
@@ -78,7 +78,7 @@ public final class LineageWriter {
     }
 
     /** @param mark the mark that the write completes, or 0 if more writes of its batch follow */
-    String next(HoldBack holdBack, long mark, DelayOffsets delays, Stamps ofBatch) {
+    String next(HoldBack holdBack, long mark, OwnProgress progress, Stamps ofBatch) {
         stamps = mark == 0 ? stamps.sharedWith(ofBatch) : ofBatch;
         latest = at(holdBack.safePosition(), latest);
         replicated = at(
@@ -109,7 +109,7 @@ public final class LineageWriter {
                         context.broker.hasLocalPopRecords(),
                         checkpoints,
                         mark == 0 ? versions : versionsAt(mark),
-                        delays,
+                        progress,
                         stamps,
                         Math.max(inheritedDeletion, context.store.topicDeletedPosition()))
                 .format();

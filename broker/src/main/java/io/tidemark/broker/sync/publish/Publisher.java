@@ -1,6 +1,6 @@
 package io.tidemark.broker.sync.publish;
 
-import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.report.Invariant;
 import io.tidemark.broker.sync.table.AdminChanges;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Changes are sent in batches. A batch is held back until the log is safe up to where it ended when the batch was read.
  * An offset can pass a message that is still unconsumed: only a later message of the log, such as a POP checkpoint or a
- * retry, brings that message back. Likewise, a delay offset is right only for a log that has the delivered copies.
+ * retry, brings that message back. Likewise, the broker's own progress is right only for a log that has what it wrote.
  *
  * <p>The changes of admin tools are written ahead of the batch, whose rows are then read again. Otherwise the batch would
  * publish them without their author.
@@ -80,8 +80,8 @@ public final class Publisher {
     private final HoldBack holdBack;
     private final LineageWriter lineage;
 
-    /** Supplies the delay offsets to publish. */
-    private final Supplier<DelayOffsets> delays;
+    /** Supplies the broker's own progress. */
+    private final Supplier<OwnProgress> progress;
 
     /** When each recently changed row last changed. */
     private final Map<String, Long> activeRows = new HashMap<>();
@@ -101,7 +101,7 @@ public final class Publisher {
     private long logEndNanos;
     private long scannedMark;
     private Stamps scannedStamps = Stamps.NONE;
-    private DelayOffsets scannedDelays = DelayOffsets.NONE;
+    private OwnProgress scannedProgress = OwnProgress.NONE;
     private long scannedNanos;
     private long fullScanNanos;
     private long activeScanNanos;
@@ -115,7 +115,7 @@ public final class Publisher {
     private static final class Batch {
         final Map<String, Row> rows;
         final List<Commits.Waiter> waiters;
-        final DelayOffsets delays;
+        final OwnProgress progress;
         final long mark;
         final Stamps stamps;
         long logPosition;
@@ -126,12 +126,12 @@ public final class Publisher {
         Batch(
                 Map<String, Row> rows,
                 List<Commits.Waiter> waiters,
-                DelayOffsets delays,
+                OwnProgress progress,
                 long mark,
                 Stamps stamps,
                 long logPosition) {
             this.stamps = stamps;
-            this.delays = delays;
+            this.progress = progress;
             this.rows = rows;
             this.waiters = waiters;
             this.mark = mark;
@@ -151,7 +151,7 @@ public final class Publisher {
             TableCopy copy,
             long sequence,
             LineageWriter lineage,
-            Supplier<DelayOffsets> delays,
+            Supplier<OwnProgress> progress,
             boolean dormant) {
         this.context = context;
         this.tidemark = tidemark;
@@ -169,7 +169,7 @@ public final class Publisher {
         this.durableSequence = stored.claim.sequence;
         this.holdBack = new HoldBack(context);
         this.lineage = lineage;
-        this.delays = delays;
+        this.progress = progress;
         this.dormant = dormant;
         this.retriedNanos = context.nanos();
         this.writtenNanos = retriedNanos;
@@ -370,12 +370,12 @@ public final class Publisher {
         Map<String, Row> changes = full ? copy.takeChanges() : copy.takeChanges(names);
         // A stamp that was renewed during the scan may or may not cover what the scan has read.
         stamps = stamps.sharedWith(context.mark.stamps());
-        DelayOffsets delivered = delays.get();
-        boolean moved = !changes.isEmpty() || !delivered.equals(scannedDelays) || !stamps.equals(scannedStamps);
+        OwnProgress reached = progress.get();
+        boolean moved = !changes.isEmpty() || !reached.equals(scannedProgress) || !stamps.equals(scannedStamps);
         if (!moved && commits.waiters.isEmpty() && mark == scannedMark && context.adminChanges.isEmpty()) {
             return null;
         }
-        scannedDelays = delivered;
+        scannedProgress = reached;
         scannedStamps = stamps;
         scannedMark = mark;
         changes.keySet().forEach(name -> activeRows.put(name, now));
@@ -385,7 +385,7 @@ public final class Publisher {
             needsLogEnd = false;
             logEndNanos = now;
         }
-        return new Batch(changes, commits.waiters, delivered, mark, stamps, logPosition);
+        return new Batch(changes, commits.waiters, reached, mark, stamps, logPosition);
     }
 
     /** Writes an admin tool's changes, and updates the batch. Returns whether a write became durable. */
@@ -403,7 +403,7 @@ public final class Publisher {
         try {
             return adminWrites.write(admin, number, (rows, previous) -> {
                 rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
-                String text = lineage.next(holdBack, 0, current.delays, context.mark.stamps());
+                String text = lineage.next(holdBack, 0, current.progress, context.mark.stamps());
                 Write write = request(number, SkippedPositions.sendable(rows), 0, text);
                 skipped.record(rows, write(new Write(write, admin.command, SkippedPositions.sendable(previous))));
             });
@@ -424,7 +424,7 @@ public final class Publisher {
                 write(
                         SkippedPositions.sendable(rows),
                         mark,
-                        lineage.next(holdBack, mark, current.delays, current.stamps)));
+                        lineage.next(holdBack, mark, current.progress, current.stamps)));
         rows.forEach(row -> current.rows.remove(row.key()));
         if (!last) {
             return;

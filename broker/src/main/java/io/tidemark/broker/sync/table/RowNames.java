@@ -22,9 +22,9 @@ public final class RowNames {
     }
 
     /**
-     * Whether Tidemark keeps this row. The broker's own groups stay local, because their offsets stand for messages
-     * that the broker has written again, and an old value only repeats work. So do the broker's notes about broadcasting
-     * consumers, and light message queues, which some brokers keep outside the table.
+     * Whether Tidemark keeps this row. The offsets of the broker's own groups travel in the lineage instead. The
+     * broker's notes about broadcasting consumers stay local, and so do light message queues, which some brokers keep outside
+     * the table.
      */
     public static boolean isReplicated(String row) {
         int at = row.indexOf('@');

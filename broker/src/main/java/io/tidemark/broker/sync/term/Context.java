@@ -11,6 +11,7 @@ import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.progress.HeldServices;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.Commits;
@@ -41,6 +42,7 @@ public final class Context {
     public final TableMark mark;
     public final StoreRecord store;
     public final Notices notices;
+    public final HeldServices services;
     public final DelayedDelivery delivery;
     public final Commits commits = new Commits();
     public final AdminChanges adminChanges;
@@ -84,7 +86,8 @@ public final class Context {
         this.logger = logger;
         this.observes = mode == Mode.OBSERVE;
         this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);
-        this.delivery = new DelayedDelivery(broker.delayLevels(), !observes, logger);
+        this.services = new HeldServices(broker.ownServices(), !observes);
+        this.delivery = new DelayedDelivery(broker.delayLevels(), services, !observes, logger);
         this.connections = connections;
         this.startedBlank = !hasOffsets() && !store.hasOnlyDelaysReplaced();
     }

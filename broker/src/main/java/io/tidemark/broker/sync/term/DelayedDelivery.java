@@ -3,15 +3,17 @@ package io.tidemark.broker.sync.term;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.progress.HeldServices;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the delivery of delayed messages wait while a new master loads, as {@code Gate} does for requests. A late offset is of
- * no use, because the broker redelivers all that is due within moments. {@link #poll} and {@link #release} belong to the thread
- * {@code tidemark-timer}.
+ * no use, because the broker redelivers all that is due within moments. The {@link HeldServices} wait with it. {@link #poll} and
+ * {@link #release} belong to the thread {@code tidemark-timer}.
  */
 public final class DelayedDelivery {
     private final DelayLevels levels;
+    private final HeldServices services;
     private final boolean holds;
     private final PluginLog logger;
 
@@ -21,8 +23,9 @@ public final class DelayedDelivery {
     private volatile @Nullable DelayOffsets loaded;
     private volatile @Nullable DelayOffsets begun;
 
-    DelayedDelivery(DelayLevels levels, boolean holds, PluginLog logger) {
+    DelayedDelivery(DelayLevels levels, HeldServices services, boolean holds, PluginLog logger) {
         this.levels = levels;
+        this.services = services;
         this.holds = holds;
         this.logger = logger;
     }
@@ -54,7 +57,7 @@ public final class DelayedDelivery {
                                 + " broker's own offsets and may repeat messages. Check the broker for long pauses");
             }
         }
-        return heldNanos == null ? -1 : nowNanos - heldNanos;
+        return Math.max(heldNanos == null ? -1 : nowNanos - heldNanos, services.poll(nowNanos));
     }
 
     /** Lets a held delivery begin, at these offsets where they are higher than the broker's. */
@@ -64,11 +67,13 @@ public final class DelayedDelivery {
             begun = offsets().max(proven);
             levels.release(proven.byLevel);
         }
+        services.release();
     }
 
     /** Reports that the broker has become a slave, which delivers nothing. */
     public void stopped() {
         loaded = null;
         begun = null;
+        services.stopped();
     }
 }

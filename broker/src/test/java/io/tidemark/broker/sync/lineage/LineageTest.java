@@ -2,6 +2,8 @@ package io.tidemark.broker.sync.lineage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.port.Cursor;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -65,6 +67,27 @@ class LineageTest {
         IntStream.rangeClosed(1, 100).forEach(level -> text.append(Integer.toString(level, 36) + ":zzzzzzzzzz,"));
 
         assertThat(Lineage.parse(text + " stamps=0:aaaaaa,1:b,").format()).doesNotContain("stamps");
+    }
+
+    @Test
+    void cursorsFollowAllFieldsOfEarlierReleases() {
+        String text = TEXT + " delay=1:5, stamps=0:a, deleted=5 own=half:1e:14,pop0:7:0,";
+
+        Lineage lineage = Lineage.parse(text + " later=1");
+
+        assertThat(lineage.cursors.byName).isEqualTo(Map.of("half", new Cursor(50, 40), "pop0", new Cursor(7, 0)));
+        assertThat(lineage.withCheckpoints(lineage.checkpoints).format()).isEqualTo(text);
+    }
+
+    @Test
+    void cursorsGetOnlyTheSpaceThatTheStampsLeave() {
+        StringBuilder text = new StringBuilder(TEXT + " stamps=0:a, deleted=5 own=");
+        IntStream.range(100, 200).forEach(queueId -> text.append("pop" + queueId + ":zzzzzzzzzz:0,"));
+
+        String written = Lineage.parse(text.toString()).format();
+
+        assertThat(written).hasSizeBetween(1_000, 1_024).endsWith(":zzzzzzzzzz:0,");
+        assertThat(text).startsWith(written);
     }
 
     @Test

@@ -1,0 +1,33 @@
+package io.tidemark.broker.host;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A revive offset whose retries have been written. The broker commits the offset without waiting for a retry whose message comes from
+ * tiered storage or another broker. Its list of those can miss one, so an offset must also be a pass old. Not thread-safe.
+ */
+final class SettledOffset {
+    static final long PASS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private long settled = -1;
+    private long candidate = -1;
+    private long candidateNanos;
+
+    /** Sets an offset that no running pass has committed. */
+    void set(long offset) {
+        settled = offset;
+        candidate = offset;
+    }
+
+    /** @param isIdle whether no retry was in flight after {@code committed} was read */
+    long update(long committed, boolean isIdle, long nowNanos) {
+        if (isIdle && nowNanos - candidateNanos >= PASS_NANOS) {
+            settled = candidate;
+        }
+        if (settled == candidate) {
+            candidate = committed;
+            candidateNanos = nowNanos;
+        }
+        return Math.min(settled, committed);
+    }
+}

@@ -1,0 +1,33 @@
+package io.tidemark.broker.host;
+
+import static io.tidemark.broker.host.SettledOffset.PASS_NANOS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class SettledOffsetTest {
+    private final SettledOffset offset = new SettledOffset();
+
+    @Test
+    void anOffsetSettlesAPassLate() {
+        assertThat(offset.update(10, true, 0)).isEqualTo(-1);
+        assertThat(offset.update(20, true, PASS_NANOS - 1)).isEqualTo(-1);
+        assertThat(offset.update(30, true, PASS_NANOS)).isEqualTo(10);
+        assertThat(offset.update(30, true, 2 * PASS_NANOS)).isEqualTo(30);
+    }
+
+    @Test
+    void noOffsetSettlesWhileARetryIsInFlight() {
+        offset.update(10, false, 0);
+
+        assertThat(offset.update(10, false, 60 * PASS_NANOS)).isEqualTo(-1);
+        assertThat(offset.update(10, true, 61 * PASS_NANOS)).isEqualTo(10);
+    }
+
+    @Test
+    void anOffsetThatMovesBackDoesSoAtOnce() {
+        offset.set(10);
+
+        assertThat(offset.update(4, true, 0)).isEqualTo(4);
+    }
+}
