@@ -80,6 +80,10 @@ final class RocketMqBroker implements Broker {
         if (ReflectiveAccess.optionalField(controller, "ackMessageProcessor").get() != null) {
             ownServices.addAll(PopRetries.install(controller, this));
         }
+        Object timers = ReflectiveAccess.getIfPresent(controller, "getTimerMessageStore");
+        if (timers != null) {
+            ownServices.add(TimerMessages.install(timers, log.store()));
+        }
     }
 
     @Override
