@@ -38,6 +38,7 @@ public final class Producer implements AutoCloseable {
     private final AtomicLong nextId = new AtomicLong();
     private final AtomicInteger failures = new AtomicInteger();
     private volatile String lastFailure = "none";
+    private volatile long firstOpenId = Long.MAX_VALUE;
     private volatile boolean sending;
     private @Nullable Thread sender;
 
@@ -51,7 +52,7 @@ public final class Producer implements AutoCloseable {
         this.topic = topic;
         this.workload = workload;
         String group = "producer-of-" + topic;
-        client = workload == Workload.TRANSACTIONAL ? committing(group) : new DefaultMQProducer(group);
+        client = workload.isTransactional() ? committing(group) : new DefaultMQProducer(group);
         client.setNamesrvAddr(nameServer.address());
         client.setClientIP(Installation.HOST);
         client.setMqClientApiTimeout(20_000);
@@ -91,6 +92,11 @@ public final class Producer implements AutoCloseable {
         return send(count, ConsumerArguments.WITHHOLD_TAG);
     }
 
+    /** Sets whether checks leave the transactions open that are sent from now on. With false, they commit all. */
+    public void keepOpen(boolean open) {
+        firstOpenId = open ? nextId.get() : Long.MAX_VALUE;
+    }
+
     /** Returns the number of background sends that have failed. */
     public int failures() {
         return failures.get();
@@ -112,7 +118,7 @@ public final class Producer implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             long id = nextId.getAndIncrement();
             Message message = workload.message(topic, tag, id);
-            if (workload == Workload.TRANSACTIONAL) {
+            if (workload.isTransactional()) {
                 client.sendMessageInTransaction(message, null);
             } else {
                 client.send(message);
@@ -122,19 +128,23 @@ public final class Producer implements AutoCloseable {
         return ids;
     }
 
-    private static TransactionMQProducer committing(String group) {
+    private TransactionMQProducer committing(String group) {
         TransactionMQProducer producer = new TransactionMQProducer(group);
         // A restarted broker can send its checks only after a heartbeat.
         producer.setHeartbeatBrokerInterval(1_000);
         producer.setTransactionListener(new TransactionListener() {
             @Override
             public LocalTransactionState executeLocalTransaction(Message message, Object argument) {
-                return LocalTransactionState.COMMIT_MESSAGE;
+                return workload == Workload.CHECKED
+                        ? LocalTransactionState.UNKNOW
+                        : LocalTransactionState.COMMIT_MESSAGE;
             }
 
             @Override
             public LocalTransactionState checkLocalTransaction(MessageExt message) {
-                return LocalTransactionState.COMMIT_MESSAGE;
+                return Traffic.idOf(message) >= firstOpenId
+                        ? LocalTransactionState.UNKNOW
+                        : LocalTransactionState.COMMIT_MESSAGE;
             }
         });
         return producer;

@@ -76,8 +76,13 @@ public record Traffic(String topic, String group, Producer producer, Consumer co
 
     /** As {@link #stored}, with an id for each time that the broker has written the message to the topic. */
     public List<Long> copies(Broker broker) throws IOException {
+        return copies(broker, topic, QUEUES);
+    }
+
+    /** As {@link #copies(Broker)}, for any topic of numbered messages. */
+    public static List<Long> copies(Broker broker, String topic, int queues) throws IOException {
         List<Long> ids = new ArrayList<>();
-        for (int queueId = 0; queueId < QUEUES; queueId++) {
+        for (int queueId = 0; queueId < queues; queueId++) {
             broker.admin().read(topic, queueId).forEach(message -> ids.add(idOf(message)));
         }
         return ids;
@@ -88,13 +93,13 @@ public record Traffic(String topic, String group, Producer producer, Consumer co
         Workload workload = producer.workload();
         master.process().await(master + " has processed its system topic", () -> !workload.hasBacklog(master));
         Set<Long> accepted = stored(master);
-        workload.accepted(master).forEach(message -> accepted.add(idOf(message)));
+        accepted.addAll(workload.accepted(master, topic));
         awaitRedeliveries(accepted);
         awaitCaughtUp(master);
         return Tally.of(accepted, consumer.journal().consumed());
     }
 
-    private static long idOf(MessageExt message) {
+    static long idOf(MessageExt message) {
         return Long.parseLong(new String(message.getBody(), US_ASCII));
     }
 

@@ -6,8 +6,11 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.topic.TopicValidator;
 
@@ -21,7 +24,9 @@ public enum Workload {
     /** Messages for the timer wheel of RocketMQ 5, due after 2 s. */
     TIMER,
     /** Transactional messages. The producer commits each, and responds to each check with a commit. */
-    TRANSACTIONAL;
+    TRANSACTIONAL,
+    /** Transactional messages that the producer commits only when the broker checks them. */
+    CHECKED;
 
     /** The property of a message that the push consumer fails once. */
     static final String FAIL_ONCE = "failOnce";
@@ -36,7 +41,18 @@ public enum Workload {
             case RETRIED -> broker.set("messageDelayLevel", "1s 1s 2s");
             case TIMER -> broker.set("timerWheelEnable", true);
             case TRANSACTIONAL -> broker.set("transactionCheckInterval", 3_000);
+            case CHECKED -> {
+                broker.set("transactionCheckInterval", 3_000);
+                broker.set("transactionTimeOut", 1_000);
+                // A commit whose record is still in memory at the next check is made twice.
+                broker.set("transactionOpBatchInterval", 1_000);
+                broker.set("transactionCheckMax", 1_000);
+            }
         }
+    }
+
+    boolean isTransactional() {
+        return this == TRANSACTIONAL || this == CHECKED;
     }
 
     Message message(String topic, String tag, long id) {
@@ -51,13 +67,20 @@ public enum Workload {
         return message;
     }
 
-    /** Returns the messages that a broker has accepted into a system topic, whether or not it has delivered them. */
-    List<MessageExt> accepted(Broker broker) throws IOException {
+    /** Returns the ids of a topic's messages that a broker has accepted into a system topic, whether or not it has delivered them. */
+    public Set<Long> accepted(Broker broker, String topic) throws IOException {
+        return accepted(broker).stream()
+                .filter(message -> topic.equals(message.getProperty(MessageConst.PROPERTY_REAL_TOPIC)))
+                .map(Traffic::idOf)
+                .collect(Collectors.toSet());
+    }
+
+    private List<MessageExt> accepted(Broker broker) throws IOException {
         return switch (this) {
             case PLAIN, RETRIED -> List.of();
             case DELAYED -> broker.admin().read(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, 0);
             case TIMER -> broker.admin().read(TIMER_TOPIC, 0);
-            case TRANSACTIONAL -> broker.admin().read(TopicValidator.RMQ_SYS_TRANS_HALF_TOPIC, 0);
+            case TRANSACTIONAL, CHECKED -> broker.admin().read(TopicValidator.RMQ_SYS_TRANS_HALF_TOPIC, 0);
         };
     }
 
@@ -67,7 +90,7 @@ public enum Workload {
             case PLAIN, TIMER -> false;
             case DELAYED -> !broker.admin().hasDelivered(1);
             case RETRIED -> !broker.admin().hasDelivered(3);
-            case TRANSACTIONAL -> {
+            case TRANSACTIONAL, CHECKED -> {
                 String half = TopicValidator.RMQ_SYS_TRANS_HALF_TOPIC;
                 Map<Integer, Long> checked = broker.admin().offsets(half, MixAll.CID_SYS_RMQ_TRANS);
                 yield !checked.equals(broker.admin().ends(half, 1));

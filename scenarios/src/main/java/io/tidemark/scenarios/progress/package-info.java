@@ -1,0 +1,5 @@
+/** Shows that the broker's own progress survives: POP retries, checks of transactions, and timer messages. */
+@NullMarked
+package io.tidemark.scenarios.progress;
+
+import org.jspecify.annotations.NullMarked;
