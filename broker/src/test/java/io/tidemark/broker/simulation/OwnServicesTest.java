@@ -6,7 +6,6 @@ import static io.tidemark.broker.simulation.Event.Kind.PASS;
 import static io.tidemark.broker.simulation.Event.Kind.PRODUCE_DELAYED;
 import static io.tidemark.broker.simulation.Event.Kind.PROMOTE;
 import static io.tidemark.broker.simulation.Event.Kind.PUT_BACK_FILE;
-import static io.tidemark.broker.simulation.Event.Kind.SET_JAR;
 import static io.tidemark.broker.simulation.Event.Kind.SET_LINK;
 import static io.tidemark.broker.simulation.Event.Kind.START;
 import static io.tidemark.broker.simulation.Event.Kind.STOP;
@@ -97,8 +96,9 @@ class OwnServicesTest {
 
     @Test
     void anObserverRepeatsAsAStockBrokerDoes() {
-        assertThat(retriesAfter(CRASHES, SET_JAR.with(Host.Jar.OBSERVING.ordinal()), STARTS))
-                .isEqualTo(20);
+        simulation.world.masterHost.jar = Host.Jar.OBSERVING;
+
+        assertThat(retriesAfter(CRASHES, STARTS)).isEqualTo(20);
     }
 
     @Test
