@@ -5,6 +5,7 @@ import io.tidemark.scenarios.failures.FailureScenarios;
 import io.tidemark.scenarios.lag.LagScenario;
 import io.tidemark.scenarios.lag.ManualScenario;
 import io.tidemark.scenarios.playground.PlaygroundTour;
+import io.tidemark.scenarios.progress.ProgressScenario;
 import io.tidemark.scenarios.replicated.ReplicatedScenarios;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
@@ -55,7 +56,8 @@ public final class ScenarioCatalog {
 
     /** Returns the scenarios of {@code run delayed}: delayed, retried, timer and transactional messages. */
     public static List<Scenario> delayed() {
-        return Stream.of(WorkloadRestart.all(), ReplicatedScenarios.delayed(), DelayLevels.all())
+        return Stream.of(
+                        WorkloadRestart.all(), ReplicatedScenarios.delayed(), DelayLevels.all(), ProgressScenario.all())
                 .flatMap(List::stream)
                 .toList();
     }

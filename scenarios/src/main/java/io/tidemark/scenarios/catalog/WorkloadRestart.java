@@ -28,7 +28,7 @@ record WorkloadRestart(String name, String messages, Platform platform, Workload
                 delayed(Platform.V4_9),
                 delayed(Platform.V5_5),
                 new WorkloadRestart("retry", "retried messages", Platform.V5_5, Workload.RETRIED, Restart.FACTOR),
-                // The plug-in replicates the state of neither, so it only has to match stock.
+                // A restart repeats few of these on stock too, so the plug-in only has to match that.
                 new WorkloadRestart("timer", "timer messages", Platform.V5_5, Workload.TIMER, 1),
                 new WorkloadRestart("transaction", "transactions", Platform.V5_5, Workload.TRANSACTIONAL, 1));
     }
