@@ -238,7 +238,9 @@ final class RocketMqLog implements MessageLog {
 
     @Override
     public long clamp(String topic, int queueId, long offset, long cut) {
-        return lower(topic, queueId, offset, cut >= end() ? null : position -> position < cut);
+        long withinQueue = lower(topic, queueId, offset, null);
+        // The log's end is read second. Otherwise a message that arrives in between would count as one from before the cut.
+        return cut >= end() ? withinQueue : lower(topic, queueId, withinQueue, position -> position < cut);
     }
 
     /**
