@@ -88,6 +88,11 @@ final class RocketMqCoverage implements Coverage {
         if (isInProxy) {
             found.add(Gap.LOCAL_PROXY.found());
         }
+        if (ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableControllerMode")
+                && controller.getBrokerConfig().isSlaveReadEnable()
+                && !ReflectiveAccess.isTrue(controller.getMessageStoreConfig(), "isAllAckInSyncStateSet")) {
+            found.add(Gap.SLAVE_READS.found());
+        }
         int levelsCovered = version.restartsQueues() ? 0 : DELAY_LEVELS_MAX; // both end with 4.9.3
         if (broker.delayLevels().offsets().entrySet().stream()
                 .anyMatch(level -> level.getKey() > levelsCovered && level.getValue() > 0)) {

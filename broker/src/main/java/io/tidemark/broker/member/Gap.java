@@ -35,6 +35,9 @@ public enum Gap {
     LOCAL_PROXY(
             "A proxy in local mode bypasses the plug-in, so its consumers can repeat or skip messages just after a takeover.",
             "Run the proxy in cluster mode."),
+    SLAVE_READS(
+            "With slaveReadEnable, a consumer that survives an election can skip messages as on stock, if a slave follows the new master.",
+            "Set allAckInSyncStateSet=true or slaveReadEnable=false."),
     DELAY_OFFSETS(
             "Before RocketMQ 4.9.4, and above delay level 40, delayed messages and retries can repeat as on stock.",
             "Use RocketMQ 4.9.4 or newer, with at most 40 delay levels."),

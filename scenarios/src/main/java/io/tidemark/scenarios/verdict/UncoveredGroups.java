@@ -66,6 +66,10 @@ record UncoveredGroups(String name, boolean replicated) implements Scenario {
         exceptions.expect("the broadcasting group has left", Map.of(Uncovered.LATE_COMMITS, List.of("polling")));
         polling.close();
         exceptions.expect("only the push and the tuned group remain", Map.of());
+        if (replicated) {
+            master.admin().updateSetting("slaveReadEnable", true);
+            exceptions.expect("slaves serve pulls", Map.of("slave-reads", List.of()));
+        }
     }
 
     private static Broker startPair(Side side) throws IOException {
