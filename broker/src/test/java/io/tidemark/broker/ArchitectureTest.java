@@ -42,7 +42,11 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule settingsAndWireWorkWithoutRocketMq = noClasses()
             .that()
-            .resideInAnyPackage("io.tidemark.broker.settings", "io.tidemark.broker.wire", "io.tidemark.broker.lag", "io.tidemark.broker.survivor")
+            .resideInAnyPackage(
+                    "io.tidemark.broker.settings",
+                    "io.tidemark.broker.wire",
+                    "io.tidemark.broker.lag",
+                    "io.tidemark.broker.survivor")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.rocketmq..", "io.netty..");

@@ -239,7 +239,8 @@ final class RocketMqLog implements MessageLog {
     @Override
     public long clamp(String topic, int queueId, long offset, long cut) {
         long withinQueue = lower(topic, queueId, offset, null);
-        // The log's end is read second. Otherwise a message that arrives in between would count as one from before the cut.
+        // The log's end is read second. Otherwise a message that arrives in between would count as one from before the
+        // cut.
         return cut >= end() ? withinQueue : lower(topic, queueId, withinQueue, position -> position < cut);
     }
 

@@ -173,7 +173,9 @@ final class SurvivorHooks {
         response.addExtField("maxOffset", Long.toString(host.queueEnd(position)));
         response.addExtField("suggestWhichBrokerId", "0");
         if (waits) {
-            exchange.connection.executor().schedule(() -> exchange.respond(response), WAIT_MILLIS, TimeUnit.MILLISECONDS);
+            exchange.connection
+                    .executor()
+                    .schedule(() -> exchange.respond(response), WAIT_MILLIS, TimeUnit.MILLISECONDS);
         }
         return waits ? null : response;
     }

@@ -38,7 +38,8 @@ public final class SavedMessages {
 
     void found(Position position, long offset, long resume) {
         logger.info("a consumer's offset counts messages that this master never got; "
-                + (observes ? "tidemarkMode=full would send" : "sending") + " it back: " + position + " offset=" + offset
+                + (observes ? "tidemarkMode=full would send" : "sending") + " it back: " + position + " offset="
+                + offset
                 + " resume=" + resume);
     }
 

@@ -77,7 +77,8 @@ interface Failover {
                 slave.process()
                         .await(
                                 slave + " has copied the topic",
-                                () -> Files.readString(topics).contains(trial.side().topic()));
+                                () -> Files.readString(topics)
+                                        .contains(trial.side().topic()));
             }
 
             @Override

@@ -98,7 +98,8 @@ final class GroupConsumer implements AutoCloseable {
     }
 
     private void startLitePull() throws MQClientException {
-        DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(group, release == Distribution.V4_9 ? new LitePullOfVersion4() : null);
+        DefaultLitePullConsumer consumer =
+                new DefaultLitePullConsumer(group, release == Distribution.V4_9 ? new LitePullOfVersion4() : null);
         lite = consumer;
         configure(consumer);
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
@@ -139,7 +140,8 @@ final class GroupConsumer implements AutoCloseable {
     private void receive(List<MessageExt> messages) {
         listener.readLock().lock();
         try {
-            messages.forEach(message -> deliveries.add(ByteBuffer.wrap(message.getBody()).getLong()));
+            messages.forEach(
+                    message -> deliveries.add(ByteBuffer.wrap(message.getBody()).getLong()));
         } finally {
             listener.readLock().unlock();
         }

@@ -54,7 +54,8 @@ record LostTail(String name, String description, Promotion promotion, Distributi
 
     @Override
     public void run(Stage stage) throws Exception {
-        Replication.Controller controller = new Replication.Controller(new FreePorts().next(Installation.HOST), true, release, Intervals.DEFAULT);
+        Replication.Controller controller =
+                new Replication.Controller(new FreePorts().next(Installation.HOST), true, release, Intervals.DEFAULT);
         stage.start(1, Distribution.V5_5, promotion == Promotion.ELECTION ? controller.nameServerSettings() : Map.of());
         stage.allow("short-log", "stalled-slave");
         Sides<Map<String, Tally>> groups = stage.sideBySide(side -> {
@@ -70,7 +71,8 @@ record LostTail(String name, String description, Promotion promotion, Distributi
         });
         groups.stock()
                 .keySet()
-                .forEach(group -> check(stage.report(), group, groups.map(all -> Objects.requireNonNull(all.get(group)))));
+                .forEach(group ->
+                        check(stage.report(), group, groups.map(all -> Objects.requireNonNull(all.get(group)))));
     }
 
     private void check(Report report, String group, Sides<Tally> tallies) {
@@ -176,12 +178,20 @@ record LostTail(String name, String description, Promotion promotion, Distributi
         }
         trial.check(
                 "the broker's history has that number",
-                () -> Tidemark.awaitValue(
-                        "the skips in the history",
-                        () -> trial.tidemark().client().history().events(HistoryQuery.ofBroker(master.name())).items().stream()
-                                .flatMap(event -> SKIPS.matcher(event.reason()).results())
-                                .mapToLong(skips -> Long.parseLong(skips.group(1)))
-                                .sum(),
-                        counted));
+                () ->
+                        Tidemark.awaitValue(
+                                "the skips in the history",
+                                () -> trial
+                                        .tidemark()
+                                        .client()
+                                        .history()
+                                        .events(HistoryQuery.ofBroker(master.name()))
+                                        .items()
+                                        .stream()
+                                        .flatMap(event ->
+                                                SKIPS.matcher(event.reason()).results())
+                                        .mapToLong(skips -> Long.parseLong(skips.group(1)))
+                                        .sum(),
+                                counted));
     }
 }

@@ -108,11 +108,19 @@ record WholeLog(Distribution release) implements Scenario {
         int count = CHOSEN - MESSAGES;
         Report.requireEqual(
                 "messages from the slave",
-                pair.brokers().get(1).admin().pull(side.topic(), side.group(), 0, MESSAGES, count, false).size(),
+                pair.brokers()
+                        .get(1)
+                        .admin()
+                        .pull(side.topic(), side.group(), 0, MESSAGES, count, false)
+                        .size(),
                 count);
         Report.requireEqual(
                 "messages from the master",
-                pair.brokers().get(0).admin().pull(side.topic(), side.group(), 0, CHOSEN, count, true).size(),
+                pair.brokers()
+                        .get(0)
+                        .admin()
+                        .pull(side.topic(), side.group(), 0, CHOSEN, count, true)
+                        .size(),
                 count);
     }
 }

@@ -86,8 +86,7 @@ public final class BrokerMembers {
         serve(
                 nodes,
                 TAKEOVERS,
-                (broker, body) ->
-                        Takeovers.in(new String(body, UTF_8)).ifPresent(added -> count(broker, added)));
+                (broker, body) -> Takeovers.in(new String(body, UTF_8)).ifPresent(added -> count(broker, added)));
         peers = nodes;
     }
 
