@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -54,8 +56,11 @@ public final class Chaos implements Scenario {
     public void run(Stage stage) throws Exception {
         stage.report().note(description());
         Site site = new Site(stage, setup);
+        Bystanders bystanders = new Bystanders(stage, site);
         Clients clients = new Clients(stage, site);
         Broker first = site.awaitHealthy();
+        bystanders.startSurvivor(stage, first, clients.topic());
+        bystanders.flow();
         clients.flow(first);
         site.awaitProtected();
         Outcome start = clients.takeOutcome(first, Set.of());
@@ -66,7 +71,7 @@ public final class Chaos implements Scenario {
             // The time of day leads to the fault in the servers' logs.
             String label = "%d. %s at %tT".formatted(passed + failed + 1, fault, LocalTime.now(ZoneId.systemDefault()));
             try {
-                survive(stage, label, fault, site, clients);
+                survive(stage, label, fault, site, clients, bystanders);
             } catch (IOException | TidemarkException | RuntimeException e) {
                 failed++;
                 throw new IOException(label + ": " + e.getMessage(), e);
@@ -80,10 +85,11 @@ public final class Chaos implements Scenario {
                         tally.skipped() == 0);
     }
 
-    private void survive(Stage stage, String label, Fault fault, Site site, Clients clients)
-            throws IOException, TidemarkException, InterruptedException {
+    private void survive(Stage stage, String label, Fault fault, Site site, Clients clients, Bystanders bystanders)
+            throws Exception {
         if (fault.quiet()) {
             clients.pauseProducer();
+            bystanders.pause();
         }
         Broker previous = site.awaitHealthy();
         JavaProcess previousProcess = previous.process();
@@ -92,6 +98,7 @@ public final class Chaos implements Scenario {
             stage.report().target(label + ": the verdict left PROTECTED before the fault: " + before.cause(), false);
             site.awaitProtected();
         }
+        bystanders.beforeFault(previous);
         Set<Cause> causes = new Injector(site, clients).inject(fault, previous);
         site.nodes().awaitFollows(site.nodes().nodes());
         Broker master = site.awaitHealthy();
@@ -100,17 +107,26 @@ public final class Chaos implements Scenario {
         if (recovery.compareTo(VerdictWatch.FOLLOW_TARGET) > 0) {
             stage.report().delay(label + ": the return to PROTECTED", recovery, VerdictWatch.FOLLOW_TARGET);
         }
+        bystanders.flow();
         clients.flow(master);
+        List<String> violations = bystanders.violations(master);
         Outcome outcome = clients.takeOutcome(master, causes);
         Optional<String> newMaster =
                 master.process().equals(previousProcess) ? Optional.empty() : Optional.of(master.address());
-        record(stage, label, outcome, new Protection(newMaster, site.verdicts().takeRecords(), recovery, causes));
+        record(
+                stage,
+                label,
+                outcome,
+                new Protection(newMaster, site.verdicts().takeRecords(), recovery, causes),
+                violations);
     }
 
-    private void record(Stage stage, String label, Outcome outcome, Protection protection) {
+    private void record(Stage stage, String label, Outcome outcome, Protection protection, List<String> ofBystanders) {
         outcome.expectedWarnings().forEach(stage::allow);
-        boolean good = outcome.violations().isEmpty() && protection.violations().isEmpty();
-        stage.report().require(label + ": " + outcome.summary() + "; " + protection.summary(), good);
+        boolean good = outcome.violations().isEmpty() && protection.violations().isEmpty() && ofBystanders.isEmpty();
+        List<String> parts = new ArrayList<>(List.of(outcome.summary(), protection.summary()));
+        parts.addAll(ofBystanders);
+        stage.report().require(label + ": " + String.join("; ", parts), good);
         if (good) {
             passed++;
         } else {

@@ -56,14 +56,20 @@ final class Clients {
     /** Starts the consumer, and gives each group an offset. */
     Clients(Stage stage, Site site) throws Exception {
         this.site = site;
-        this.traffic = site.traffic(List.of(SLOW_GROUP, IDLE_GROUP));
-        this.trickle = stage.own(new Trickle(traffic.producer()));
+        site.createGroup(SLOW_GROUP);
+        site.createGroup(IDLE_GROUP);
+        this.traffic = site.traffic();
+        this.trickle = stage.own(new Trickle(traffic.producer(), Duration.ofMillis(50)));
         Broker master = site.awaitHealthy();
         traffic.producer().send(FIRST_MESSAGES);
         traffic.consumer().start();
         master.process().await("the first messages arrive", () -> journal().size() >= FIRST_MESSAGES);
         commit(master, IDLE_GROUP, FIRST_COMMIT);
         commit(master, SLOW_GROUP, FIRST_COMMIT);
+    }
+
+    String topic() {
+        return traffic.topic();
     }
 
     /** Sends messages, and waits until the consumer keeps up with them. */
@@ -78,7 +84,7 @@ final class Clients {
 
     /**
      * Protects the commits that a broker has now, and kills the consumer after {@link #GRACE}. A consumer that survived a
-     * failover would hide stale offsets, and would run past the end of a shorter log whatever the broker does.
+     * failover would hide stale offsets.
      */
     void leave(Broker master) throws IOException, InterruptedException {
         commit(master, SLOW_GROUP, ++slowOffset);

@@ -16,6 +16,7 @@ import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.VerdictWatch;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.scenarios.traffic.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -52,7 +53,13 @@ final class Site {
         members = replication.installMembers(side);
         network = new Network(side, replication, members);
         for (Broker member : members) {
-            // Without the timer wheel, the thread of each revive queue logs a warning every second.
+            Workload.CHECKED.configure(member);
+            if (hasTimers()) {
+                Workload.TIMER.configure(member);
+                // The broker scans its whole wheel every second, and for each request for its status.
+                member.addJvmOption("-XX:TieredStopAtLevel=4");
+            }
+            // Each revive queue has a thread.
             member.set("reviveQueueNum", 1);
             setup.brokerSettings().forEach(member::set);
             if (setup.topology().supports(FaultKind.POWER_CUT_MASTER)) {
@@ -90,18 +97,33 @@ final class Site {
         return network;
     }
 
-    /** Creates the topic, the consumer's group and further groups on all members. */
-    Traffic traffic(List<String> groups) throws IOException, MQClientException {
+    /** Whether the release has timer messages and POP. */
+    boolean hasTimers() {
+        return setup.release() != Distribution.V4_9;
+    }
+
+    void createTopic(String topic, int queues) throws IOException {
+        for (Broker member : configurableMembers()) {
+            member.admin().createTopic(topic, queues);
+        }
+    }
+
+    void createGroup(String group) throws IOException {
+        for (Broker member : configurableMembers()) {
+            member.admin().createGroup(group);
+        }
+    }
+
+    /** A slave of version 4 rejects new topics and groups, and copies them instead. */
+    private List<Broker> configurableMembers() {
+        return setup.release() == Distribution.V4_9 ? List.of(awaitElected(members)) : members;
+    }
+
+    /** Creates the topic and the consumer's group, and waits until all members have those and the earlier ones. */
+    Traffic traffic() throws IOException, MQClientException {
         Broker master = awaitHealthy();
         if (setup.release() != Distribution.V4_9) {
-            for (String group : groups) {
-                replicas.createGroup(group);
-            }
             return replicas.traffic(master);
-        }
-        // A slave of version 4 rejects these changes, and copies them instead.
-        for (String group : groups) {
-            master.admin().createGroup(group);
         }
         Traffic traffic = side.traffic(master);
         replicas.awaitTopicCopied(master);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.scenarios.traffic.Producer;
 import io.tidemark.scenarios.traffic.Traffic;
+import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** Sends few enough messages that several runs fit on a small machine. Owned by one thread. */
 final class Trickle implements AutoCloseable {
 
-    private static final long PAUSE_MILLIS = 50;
-
     private final Producer producer;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final Future<?> task;
@@ -24,9 +23,9 @@ final class Trickle implements AutoCloseable {
     private volatile boolean sending;
     private volatile @Nullable Exception lastFailure;
 
-    Trickle(Producer producer) {
+    Trickle(Producer producer, Duration pause) {
         this.producer = producer;
-        this.task = thread.scheduleWithFixedDelay(this::send, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        this.task = thread.scheduleWithFixedDelay(this::send, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Starts or continues to send, and waits until the broker has accepted a message for each queue. */

@@ -210,12 +210,16 @@ public final class Trial {
 
     /** Polls a condition that need not come true, and returns whether it did. */
     public static boolean holdsWithin(Duration timeout, Callable<Boolean> condition) throws Exception {
+        return holdsWithin(timeout, Duration.ofMillis(50), condition);
+    }
+
+    public static boolean holdsWithin(Duration timeout, Duration pause, Callable<Boolean> condition) throws Exception {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (!condition.call()) {
             if (System.nanoTime() - deadlineNanos >= 0) {
                 return false;
             }
-            Thread.sleep(50);
+            Thread.sleep(pause.toMillis());
         }
         return true;
     }
