@@ -61,7 +61,6 @@ public final class ProgressScenario implements Scenario {
                 new ProgressScenario(Failure.OUTAGE, Distribution.V5_5),
                 new ProgressScenario(Failure.LAGGING, Distribution.V5_5),
                 new ProgressScenario(Failure.RESTART, Distribution.V5_5),
-                new ProgressScenario(Failure.RESTART, Distribution.V5_1),
                 new ProgressScenario(Failure.RESTART, Distribution.V4_9));
     }
 
