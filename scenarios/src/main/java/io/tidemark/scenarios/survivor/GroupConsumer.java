@@ -166,6 +166,17 @@ final class GroupConsumer implements AutoCloseable {
                         .sum();
     }
 
+    /** Sends a push consumer's offsets now. The oneway commits of a shutdown can be lost with its connection. */
+    @SuppressWarnings("deprecation") // the only access to the commit timer's work
+    void commit() throws MQClientException {
+        if (push != null) {
+            push.getDefaultMQPushConsumerImpl().persistConsumerOffset();
+            // The response shows that the broker has received the commits.
+            push.earliestMsgStoreTime(
+                    push.fetchSubscribeMessageQueues(side.topic()).iterator().next());
+        }
+    }
+
     /** Stops the pulls. The client goes on committing. */
     void suspend() {
         if (push != null) {

@@ -58,6 +58,10 @@ record LostTail(String name, String description, Promotion promotion, Distributi
                 new Replication.Controller(new FreePorts().next(Installation.HOST), true, release, Intervals.DEFAULT);
         stage.start(1, Distribution.V5_5, promotion == Promotion.ELECTION ? controller.nameServerSettings() : Map.of());
         stage.allow("short-log", "stalled-slave");
+        if (promotion == Promotion.POWER_CUT) {
+            // The broker is so new that the cut can take all of its checkpoints.
+            stage.allow("other-log");
+        }
         Sides<Map<String, Tally>> groups = stage.sideBySide(side -> {
             side.setForPlugin("tidemarkMode", variant == Variant.OBSERVER ? "observe" : "full");
             Trial trial = new Trial(side);
@@ -132,6 +136,7 @@ record LostTail(String name, String description, Promotion promotion, Distributi
         // Its last commit has the old offset, which its successor must not get.
         boolean protects = side.hasPlugin() && variant != Variant.OBSERVER;
         groups.awaitOffset(replaced, master, protects ? MESSAGES : MESSAGES + LOST);
+        replaced.commit();
         replaced.close();
         replaced.start();
         suspended.forEach(GroupConsumer::resume);
