@@ -99,7 +99,9 @@ record WholeLog(Distribution release) implements Scenario {
         trial.check(
                 "nothing is counted",
                 () -> Report.requireEqual(
-                        "tidemarkSkipsAvoided", master.admin().runtimeInfo().get("tidemarkSkipsAvoided"), "0"));
+                        "tidemarkSkipsAvoided",
+                        master.admin().runtimeInfo().getOrDefault("tidemarkSkipsAvoided", "absent"),
+                        "0"));
         return tallies;
     }
 
