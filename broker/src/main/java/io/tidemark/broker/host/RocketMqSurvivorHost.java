@@ -18,10 +18,6 @@ final class RocketMqSurvivorHost implements HostBroker {
     /** Null without an HA service. */
     private final @Nullable HaReplication slaves;
 
-    /** DLedger's consumers read only what the next leader has. */
-    private final boolean usesDledger;
-
-    @SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger, which brokers still run
     RocketMqSurvivorHost(BrokerController controller, RocketMqLog log, Queues queues) {
         this.controller = controller;
         this.log = log;
@@ -29,14 +25,17 @@ final class RocketMqSurvivorHost implements HostBroker {
         this.controllerMode = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
         Object service = ReflectiveAccess.getIfPresent(log.store(), "getHaService");
         this.slaves = service == null ? null : new HaReplication(service);
-        this.usesDledger = controller.getMessageStoreConfig().isEnableDLegerCommitLog();
+    }
+
+    /** Whether consumers can read messages that the next master lacks. DLedger serves only what the next leader has. */
+    boolean canHaveSurvivors() {
+        return log.dledgerState() == null;
     }
 
     /** Under a controller, the configured role means nothing until the store has an epoch. */
     @Override
     public boolean isMaster() {
-        return !usesDledger
-                && controller.getMessageStoreConfig().getBrokerRole() != BrokerRole.SLAVE
+        return controller.getMessageStoreConfig().getBrokerRole() != BrokerRole.SLAVE
                 && (!controllerMode || log.store().getStateMachineVersion() != 0);
     }
 

@@ -68,6 +68,14 @@ final class SurvivorHooks {
 
     /** Wraps the processors, and starts a thread that ends with the replicator. */
     void install() {
+        for (StockProcessor inner : StockProcessor.of(controller, RuntimeInfo.REQUEST_CODE)) {
+            inner.wrap((connection, request) -> RuntimeInfo.with(
+                    Collections.singletonMap("tidemarkSkipsAvoided", Long.toString(saved.total())),
+                    inner.processor.processRequest(connection, request)));
+        }
+        if (!host.canHaveSurvivors()) {
+            return;
+        }
         Map<Integer, Exchange.Handler> handlers = new HashMap<>();
         handlers.put(PULL_MESSAGE, this::pull);
         handlers.put(LITE_PULL_MESSAGE, this::pull);
@@ -78,11 +86,6 @@ final class SurvivorHooks {
         handlers.put(GET_MIN_OFFSET, this::lookUp);
         handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
         handlers.forEach(this::wrap);
-        for (StockProcessor inner : StockProcessor.of(controller, RuntimeInfo.REQUEST_CODE)) {
-            inner.wrap((connection, request) -> RuntimeInfo.with(
-                    Collections.singletonMap("tidemarkSkipsAvoided", Long.toString(saved.total())),
-                    inner.processor.processRequest(connection, request)));
-        }
         Thread thread = new Thread(this::run, "tidemark-survivors");
         thread.setDaemon(true);
         thread.start();

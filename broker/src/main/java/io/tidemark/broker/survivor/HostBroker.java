@@ -4,7 +4,7 @@ package io.tidemark.broker.survivor;
 public interface HostBroker {
     long NONE = -1;
 
-    /** Whether the broker is a master whose predecessor may have served messages that this log lacks. Called for each pull. */
+    /** Whether the broker is master. Called for each pull. */
     boolean isMaster();
 
     /** Returns the log position at which the broker became master. Called as soon as {@link #isMaster} is true. */

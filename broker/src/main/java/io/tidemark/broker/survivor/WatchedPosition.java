@@ -171,8 +171,7 @@ final class WatchedPosition {
             reader.survivor = null;
             return Action.SERVE;
         }
-        // A broadcasting consumer commits nothing. An orderly one could not begin a new message before its cached ones
-        // anyway.
+        // A broadcasting consumer commits nothing. An orderly one finishes its cached messages first in any case.
         long stallNanosMax = watch.broker.isBroadcasting(position.group)
                 ? 0
                 : watch.broker.isLocked(position) ? Watch.OPEN_NANOS : STALL_NANOS_MAX;
