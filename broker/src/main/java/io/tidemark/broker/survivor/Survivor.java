@@ -88,9 +88,11 @@ final class Survivor {
     /**
      * Decides on a pull from beyond {@link #resume}, after its {@link #commit}.
      *
+     * @param isBeyondQueue whether a stock broker would make the consumer drop its queue too. Only then may this one, because a client
+     *     of 4.9 takes the queue again after 10 to 30 s, and ignores a reset meanwhile
      * @param stallNanosMax how long to wait for a consumer that commits no progress
      */
-    Action sendBack(Pull pull, long stallNanosMax, long nowNanos) {
+    Action sendBack(Pull pull, boolean isBeyondQueue, long stallNanosMax, long nowNanos) {
         stalledNanos = hasPulled ? stalledNanos : nowNanos;
         hasPulled = true;
         staleMax = Math.max(staleMax, pull.offset);
@@ -99,6 +101,7 @@ final class Survivor {
             return Action.WAIT;
         }
         phase = Phase.SENT_BACK;
-        return isDrained && (pull.isManual || pull.commit != Pull.NO_COMMIT) ? Action.RESTART : Action.CONTINUE;
+        boolean restarts = isBeyondQueue && isDrained && (pull.isManual || pull.commit != Pull.NO_COMMIT);
+        return restarts ? Action.RESTART : Action.CONTINUE;
     }
 }

@@ -36,7 +36,7 @@ final class WatchedPosition {
     /** The highest commit that was lowered, until the skip that it would have caused has been counted. */
     private long withheld;
 
-    /** The offset up to which saved messages have been counted. */
+    /** The offset up to which messages have been counted as saved, or have been served to the group. */
     private long countedEnd;
 
     private static final class Reader {
@@ -151,6 +151,7 @@ final class WatchedPosition {
         long commit = pull.commit == Pull.NO_COMMIT ? Pull.NO_COMMIT : commit(reader, pull.commit, true, nowNanos);
         survivor = reader.survivor;
         if (survivor == null) {
+            countedEnd = Math.max(countedEnd, pull.offset);
             return null;
         }
         Action action = decide(reader, survivor, pull, nowNanos);
@@ -175,7 +176,7 @@ final class WatchedPosition {
         long stallNanosMax = watch.broker.isBroadcasting(position.group)
                 ? 0
                 : watch.broker.isLocked(position) ? Watch.OPEN_NANOS : STALL_NANOS_MAX;
-        return survivor.sendBack(pull, stallNanosMax, nowNanos);
+        return survivor.sendBack(pull, watch.isBeyondQueue(position, pull.offset), stallNanosMax, nowNanos);
     }
 
     /** Returns a survivor if a client that appears with this offset must have it from an earlier master. */

@@ -13,22 +13,26 @@ class SendingBackTest extends SurvivorsFixture {
         super(false);
     }
 
+    /** A client of 4.9 that drops its queue takes it again only after 10 to 30 s, and ignores a reset meanwhile. */
     @Test
-    void pushConsumerRestartsWhereTheQueueEnded() {
+    void pushConsumerWithinTheQueueKeepsItsQueue() {
         promoteAndGrowTo(600);
-        assertThat(survivor.push(500, 500)).isEqualTo("restart at 400, commit 400");
-        // A client of 4.9 drops the queue only 10 s later.
+        assertThat(survivor.push(500, 500)).isEqualTo("continue at 400, commit 400");
+        assertThat(survivor.push(400, 500)).isEqualTo("served, commit 400");
         assertThat(survivor.commit(500)).isEqualTo(400);
-        survivor.query();
-        assertThat(survivor.push(400, 400)).isEqualTo(SERVED);
-        assertThat(survivor.push(500, 500)).isEqualTo(SERVED);
+        assertThat(survivor.push(600, 532)).isEqualTo(SERVED);
         assertThat(saved.total()).isEqualTo(100);
     }
 
     @Test
-    void consumerBeyondTheQueueGetsTheMessagesSinceThePromotion() {
+    void pushConsumerBeyondTheQueueRestartsWhereTheQueueEnded() {
         promoteAndGrowTo(430);
         assertThat(survivor.push(500, 500)).isEqualTo("restart at 400, commit 400");
+        assertThat(survivor.commit(500)).isEqualTo(400);
+        survivor.query();
+        assertThat(survivor.push(400, 400)).isEqualTo(SERVED);
+        host.end = 600;
+        assertThat(survivor.push(500, 500)).isEqualTo(SERVED);
         assertThat(saved.total()).isEqualTo(30);
     }
 
@@ -40,7 +44,7 @@ class SendingBackTest extends SurvivorsFixture {
         assertThat(survivor.push(500, 450)).isEqualTo("wait at 500, commit 400");
         pass(SECONDS.toNanos(29));
         assertThat(survivor.push(500, 450)).isEqualTo("wait at 500, commit 400");
-        assertThat(survivor.push(500, 500)).isEqualTo("restart at 400, commit 400");
+        assertThat(survivor.push(500, 500)).isEqualTo("continue at 400, commit 400");
         assertThat(saved.total()).isEqualTo(100);
     }
 
@@ -99,8 +103,9 @@ class SendingBackTest extends SurvivorsFixture {
         pass(Watch.OPEN_NANOS);
         assertThat(survivors.isIdle()).isFalse();
         assertThat(survivor.commit(500)).isEqualTo(400);
-        assertThat(survivor.push(500, 500)).isEqualTo("restart at 400, commit 400");
-        survivor.push(400, 400);
+        assertThat(survivor.push(500, 500)).isEqualTo("continue at 400, commit 400");
+        survivor.push(400, 500);
+        survivor.push(600, 600);
         survivors.tick();
         assertThat(survivors.isIdle()).isTrue();
     }
@@ -112,8 +117,9 @@ class SendingBackTest extends SurvivorsFixture {
         owner.query();
         owner.push(400, 400);
         owner.push(600, 420);
-        assertThat(survivor.push(500, 500)).isEqualTo("restart at 420, commit 420");
-        assertThat(saved.total()).isEqualTo(80);
+        assertThat(survivor.push(500, 500)).isEqualTo("continue at 420, commit 420");
+        // The owner has pulled these messages, and may have consumed them.
+        assertThat(saved.total()).isZero();
     }
 
     @Test
@@ -157,21 +163,21 @@ class SendingBackTest extends SurvivorsFixture {
     void slaveThatHasTheLostMessagesExplainsNoOffset() {
         promoteAndGrowTo(600);
         host.slaves.add(new FakeHost.Slave(500, 600));
-        assertThat(survivor.push(500, 500)).isEqualTo("restart at 400, commit 400");
+        assertThat(survivor.push(500, 500)).isEqualTo("continue at 400, commit 400");
     }
 
     @Test
     void slaveThatLacksTheOffsetDoesNotExplainIt() {
         promoteAndGrowTo(600);
         host.slaves.add(new FakeHost.Slave(400, 499));
-        assertThat(survivor.push(500, 500)).isEqualTo("restart at 400, commit 400");
+        assertThat(survivor.push(500, 500)).isEqualTo("continue at 400, commit 400");
     }
 
     @Test
     void earlierPullsFromThisBrokerAsASlaveDoNotExplainAnOffset() {
         survivor.push(380, 380);
         promoteAndGrowTo(600);
-        assertThat(survivor.push(500, 500)).isEqualTo("restart at 400, commit 400");
+        assertThat(survivor.push(500, 500)).isEqualTo("continue at 400, commit 400");
     }
 
     @Test
@@ -181,7 +187,7 @@ class SendingBackTest extends SurvivorsFixture {
         tool.prepareSeek();
         tool.query();
         survivor.askForEnd();
-        assertThat(survivor.push(500, 500)).isEqualTo("restart at 400, commit 400");
+        assertThat(survivor.push(500, 500)).isEqualTo("continue at 400, commit 400");
     }
 
     @Test
