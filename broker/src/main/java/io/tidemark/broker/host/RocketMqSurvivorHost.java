@@ -62,7 +62,11 @@ final class RocketMqSurvivorHost implements HostBroker {
 
     @Override
     public long clamp(Position position, long offset, long logPosition) {
-        return exists(position) ? log.resumeAt(position.topic, position.queueId, offset, logPosition) : offset;
+        // Before 4.9.4, the broker sends this consumer to the queue's start. Any later offset could skip more.
+        if (!exists(position) || log.restartsQueue(position.topic, position.queueId, offset)) {
+            return offset;
+        }
+        return log.resumeAt(position.topic, position.queueId, offset, logPosition);
     }
 
     /** The store would create any queue that it is asked about. */
