@@ -59,7 +59,7 @@ final class TimerDeliveries extends LinkedBlockingDeque<TimerRequest> {
         return null;
     }
 
-    /** Returns a cursor without the part that covers no request, so that it stands still while no message is due. */
+    /** Returns a cursor without the part that covers no request, so that it does not change while no message is due. */
     Cursor trim(Cursor cursor) {
         return new Cursor(Math.min(cursor.first, passedMillis.get()), Math.min(cursor.second, passedPosition.get()));
     }
