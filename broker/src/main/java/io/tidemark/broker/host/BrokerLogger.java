@@ -3,6 +3,7 @@ package io.tidemark.broker.host;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.BrokerConfig;
 
 /** Writes to the broker's own logger, whose API is in a different package in each major version. */
 final class BrokerLogger implements PluginLog {
@@ -12,7 +13,14 @@ final class BrokerLogger implements PluginLog {
     private final ReflectiveAccess.Call warn;
     private final ReflectiveAccess.Call error;
 
+    /** Tells the brokers of one container apart. */
+    private final String suffix;
+
     BrokerLogger(BrokerController controller) {
+        BrokerConfig config = controller.getBrokerConfig();
+        suffix = ReflectiveAccess.isTrue(config, "isInBrokerContainer")
+                ? " [" + config.getBrokerName() + " at " + controller.getBrokerAddr() + "]"
+                : "";
         Object logger = ReflectiveAccess.field(controller, "LOG", "log");
         info = ReflectiveAccess.method(logger, "info", String.class);
         warn = ReflectiveAccess.method(logger, "warn", String.class);
@@ -35,7 +43,7 @@ final class BrokerLogger implements PluginLog {
     }
 
     /** Keeps the message on one line, because it can contain names that clients chose. */
-    private static String line(String message) {
-        return "tidemark: " + CONTROL_CHARACTERS.matcher(message).replaceAll("?");
+    private String line(String message) {
+        return "tidemark: " + CONTROL_CHARACTERS.matcher(message + suffix).replaceAll("?");
     }
 }

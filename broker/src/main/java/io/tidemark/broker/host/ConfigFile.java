@@ -4,10 +4,13 @@ import io.tidemark.broker.sync.port.SavedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 
@@ -42,6 +45,28 @@ final class ConfigFile implements SavedFile {
     @Override
     public long backupDigest() {
         return backupDigest;
+    }
+
+    /** Prefers the inode's change time, which a copy that preserves the file's times cannot restore. */
+    @Override
+    public long changeTime() {
+        boolean isUnix = path.getFileSystem().supportedFileAttributeViews().contains("unix");
+        try {
+            return Math.max(
+                    0, ((FileTime) Files.getAttribute(path, isUnix ? "unix:ctime" : "lastModifiedTime")).toMillis());
+        } catch (IOException missing) {
+            return 0;
+        }
+    }
+
+    /** Returns the text that RocketMQ would load now: that of the file, or else that of its backup. */
+    String text() throws IOException {
+        for (Path file : Arrays.asList(path, backup(path))) {
+            if (digest(file, false) != MISSING) {
+                return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+            }
+        }
+        return "";
     }
 
     @Override

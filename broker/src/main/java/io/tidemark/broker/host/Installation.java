@@ -108,8 +108,8 @@ public final class Installation {
         version.warnIfUntested(logger);
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
         ConfiguredResets resets = new ConfiguredResets(controller, logger);
-        RocketMqBroker broker = new RocketMqBroker(
-                controller, new StockOffsetTable(controller, resets), version, mode, settings.flushIntervalMillis());
+        StockOffsetTable table = new StockOffsetTable(controller, resets);
+        RocketMqBroker broker = new RocketMqBroker(controller, table, version, mode, settings.flushIntervalMillis());
         ClusterGuard guard = new ClusterGuard(
                 settings,
                 brokerName,
@@ -145,19 +145,32 @@ public final class Installation {
         });
         new RequestHooks(controller, replicator, lag, heartbeats, broker.offsets(), resets, logger).install();
         survivors.install();
-        ReplicatorThreads threads = new ReplicatorThreads(replicator, logger);
-        threads.start();
+        table.announceSavesTo(replicator);
+        startThreads(new ReplicatorThreads(replicator, logger), member);
         new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
                 .start(replicator::isStopped);
         member.start(broker::isRunning, replicator::isStopped);
+        logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes() + " strict="
+                + settings.strict() + " version="
+                + Installation.class.getPackage().getImplementationVersion());
+    }
+
+    /** The JVM waits for the last writes. A broker that is removed from a container leaves no hook behind. */
+    private static void startThreads(ReplicatorThreads threads, MemberReporter member) {
         Runnable shutdown = () -> {
             threads.close();
             member.awaitGoodbye();
         };
-        Runtime.getRuntime().addShutdownHook(new Thread(shutdown, "tidemark-shutdown"));
-        logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes() + " strict="
-                + settings.strict() + " version="
-                + Installation.class.getPackage().getImplementationVersion());
+        Thread hook = new Thread(shutdown, "tidemark-shutdown");
+        Runtime.getRuntime().addShutdownHook(hook);
+        threads.start(() -> {
+            member.awaitGoodbye();
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (IllegalStateException exiting) {
+                // The JVM is running its hooks, this one among them.
+            }
+        });
     }
 
     private static MemberReport.Identity identity(Mode mode, RocketMqVersion version) {

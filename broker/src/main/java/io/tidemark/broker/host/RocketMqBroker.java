@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -35,6 +36,9 @@ final class RocketMqBroker implements Broker {
 
     /** Set by a service that the broker starts after it has locked its store and bound its ports, and stops early. */
     private final AtomicBoolean running;
+
+    /** Returns whether the broker has been shut down, which a container also does after a failed start; null in 4.x. */
+    private final Supplier<@Nullable Object> isShutDown;
 
     /** The role according to DLedger, or null without DLedger. */
     private final @Nullable Supplier<Role> dledger;
@@ -72,6 +76,7 @@ final class RocketMqBroker implements Broker {
         this.usesPopStore =
                 ReflectiveAccess.optionalMethod(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable");
         this.running = (AtomicBoolean) ReflectiveAccess.field(controller.getPullRequestHoldService(), "started");
+        this.isShutDown = ReflectiveAccess.optionalField(controller, "shutdown");
         this.popCommitter = mode == Mode.OBSERVE ? null : new PopCommitter(controller);
         Object member = log.dledgerState();
         this.dledger = member == null ? null : dledgerRole(member);
@@ -106,7 +111,7 @@ final class RocketMqBroker implements Broker {
 
     private Role readRole() {
         if (!running.get()) {
-            return hasStarted ? Role.STOPPED : Role.STARTING;
+            return hasStarted || Objects.equals(isShutDown.get(), true) ? Role.STOPPED : Role.STARTING;
         }
         hasStarted = true;
         if (isIsolated != null && (Boolean) isIsolated.get()) {

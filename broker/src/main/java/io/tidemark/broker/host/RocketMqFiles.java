@@ -12,6 +12,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a broker's store. Must be created before the broker starts its store. */
@@ -19,9 +21,12 @@ final class RocketMqFiles implements StoreFiles {
     /** The record has a fixed size within one sector, so that it can be overwritten in place. */
     private static final int RECORD_BYTES = 256;
 
+    /** A level and its offset. No other key of the delay file is a number. */
+    private static final Pattern LEVEL = Pattern.compile("[{,]\\s*\"?\\d+\"?\\s*:\\s*(\\d{1,15})");
+
     private final Path record;
     private final SavedFile offsetFile;
-    private final SavedFile delayFile;
+    private final ConfigFile delayFile;
     private final JournalFile standbyFile;
     private final String recordAtStart;
     private final boolean recordFollowsLastStart;
@@ -51,6 +56,11 @@ final class RocketMqFiles implements StoreFiles {
         @Override
         public long backupDigest() {
             return MISSING;
+        }
+
+        @Override
+        public long changeTime() {
+            return digest(lock);
         }
 
         @Override
@@ -101,6 +111,19 @@ final class RocketMqFiles implements StoreFiles {
     @Override
     public SavedFile delayFile() {
         return delayFile;
+    }
+
+    @Override
+    public long savedDeliveries() {
+        try {
+            long sum = 0;
+            for (Matcher level = LEVEL.matcher(delayFile.text()); level.find(); ) {
+                sum += Long.parseLong(level.group(1));
+            }
+            return sum;
+        } catch (IOException replacedMeanwhile) {
+            return -1;
+        }
     }
 
     @Override

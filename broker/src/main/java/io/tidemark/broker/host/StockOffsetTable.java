@@ -1,11 +1,17 @@
 package io.tidemark.broker.host;
 
+import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.RowNames;
 import java.nio.file.Path;
 import java.nio.file.Paths;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +21,25 @@ final class StockOffsetTable implements BrokerOffsets {
     private static final String COMMITTER = "tidemark";
 
     private final ConsumerOffsetManager manager;
+    private final ObservedTable table;
     private final ReflectiveAccess.@Nullable Call removeStored;
     private final ConsumerResets resets;
 
     /** Whether the manager saves each commit instead of the whole table. */
     private final boolean savesOnlyCommits;
 
+    /** The plug-in's row as such a manager has saved it. Guarded by the {@link TableMark}. */
+    private Map<Integer, Long> savedFields = Collections.emptyMap();
+
+    /** Must be called after the broker has loaded its offsets, and before it starts. */
     StockOffsetTable(BrokerController controller, ConsumerResets resets) {
         this.manager = controller.getConsumerOffsetManager();
+        this.table = new ObservedTable(manager, manager.getOffsetTable());
+        // The parameter is a ConcurrentHashMap in RocketMQ 4.
+        ReflectiveAccess.Call setter =
+                ReflectiveAccess.optionalMethod(manager, "setOffsetTable", ConcurrentHashMap.class);
+        (setter != null ? setter : ReflectiveAccess.method(manager, "setOffsetTable", ConcurrentMap.class))
+                .invoke(table);
         this.removeStored = ReflectiveAccess.optionalMethod(manager, "removeConsumerOffset", String.class);
         this.resets = resets;
         this.savesOnlyCommits = Objects.equals(
@@ -37,24 +54,56 @@ final class StockOffsetTable implements BrokerOffsets {
         return type.startsWith("RocksDB") || type.endsWith("V2") ? null : Paths.get(manager.configFilePath());
     }
 
+    /** Announces each save of the offset file. After an internal error, the broker saves as a stock broker does. */
+    void announceSavesTo(Replicator replicator) {
+        if (file() != null) {
+            table.onSave(snapshot -> {
+                try {
+                    return replicator.beforeSave(snapshot);
+                } catch (RuntimeException | Error e) {
+                    replicator.failed(e);
+                    return table;
+                }
+            });
+        }
+    }
+
     @Override
     public Map<String, ? extends Map<Integer, Long>> rows() {
-        return manager.getOffsetTable();
+        return table;
     }
 
     @Override
     public void commit(String row, int queueId, long offset) {
-        Map<Integer, Long> positions = manager.getOffsetTable().get(row);
-        if (positions != null && !RowNames.isReplicated(row)) {
-            // The manager would log a warning for each field of the mark's row that gets a smaller value.
-            positions.put(queueId, offset);
-        }
         manager.commitOffset(COMMITTER, RowNames.group(row), RowNames.topic(row), queueId, offset);
     }
 
     @Override
+    public boolean replace(String row, @Nullable Map<Integer, Long> expected, Map<Integer, Long> next) {
+        ConcurrentMap<Integer, Long> fields = new ConcurrentHashMap<>(next);
+        if (!fields.equals(table.compute(row, (name, now) -> Objects.equals(now, expected) ? fields : now))) {
+            return false;
+        }
+        if (savesOnlyCommits) {
+            // Such a manager may save field by field. The mark is the first field, and must not be ahead of its copy.
+            new TreeMap<>(next).descendingMap().forEach((field, value) -> {
+                if (!value.equals(savedFields.get(field))) {
+                    commit(row, field, value);
+                }
+            });
+            savedFields = next;
+        }
+        return true;
+    }
+
+    @Override
+    public Set<String> takeCopied() {
+        return table.takeCopied();
+    }
+
+    @Override
     public void remove(String row) {
-        Map<Integer, Long> removed = manager.getOffsetTable().remove(row);
+        Map<Integer, Long> removed = table.remove(row);
         if (removed != null) {
             removed.keySet().forEach(queueId -> cancelReset(row, queueId));
             if (removeStored != null) {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync;
 
 import io.tidemark.broker.sync.lineage.OwnProgress;
+import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.master.MasterTerm;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Notice;
@@ -99,7 +100,7 @@ final class AttachWait {
     private void serveWithoutRole() {
         if (!over && !strict) {
             over = true;
-            context.mark.setChangedOnSlave();
+            context.mark.set(TableState.CHANGED_ON_SLAVE);
         }
         context.notices.raise(Notice.NO_ROLE, "address=" + context.broker.address());
     }

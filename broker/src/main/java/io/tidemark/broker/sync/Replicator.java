@@ -8,6 +8,7 @@ import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.StoreRecord;
+import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.master.MasterTerm;
 import io.tidemark.broker.sync.master.Prefetch;
 import io.tidemark.broker.sync.port.Broker;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates one broker's offsets. It follows the broker's role and runs a {@link Term} for each role. It has no thread:
- * {@link ReplicatorThreads} calls {@link #tick}, {@link #step} with {@link #finish}, {@link #follow} and {@link #recordSave} from one
+ * {@link ReplicatorThreads} calls {@link #tick}, {@link #step} with {@link #finish}, {@link #follow} and {@link #recordSaves} from one
  * thread each. The other methods are for the broker's threads, and do not wait for Tidemark.
  *
  * <p>If a tick or a step fails, the broker serves and acknowledges offsets as a stock broker does, unless it is strict.
@@ -425,7 +426,7 @@ public final class Replicator {
             context.mark.inheritTrust(context.store.id(), followed);
             context.mark.acceptRow();
             // The copied mark does not cover a row that only this broker had.
-            context.mark.setChangedOnSlave();
+            context.mark.set(TableState.CHANGED_ON_SLAVE);
             if (standby != null) {
                 standby.copied();
             }
@@ -499,26 +500,32 @@ public final class Replicator {
         }
     }
 
-    /** Updates the {@link StoreRecord}, and returns whether the broker has saved its offsets since the last call. */
-    public boolean recordSave() {
-        return recordsSaves()
-                && context.store.update(() -> {
-                    Term current = term;
-                    if (current != null) {
-                        current.saved();
-                        justSaved = true;
-                    }
-                });
+    /** Records the saves that have ended. Waits for the disk. Returns the next pause in milliseconds. */
+    public long recordSaves() {
+        if (started) {
+            context.store.update();
+        }
+        return POLL_MILLIS;
     }
 
-    /** Whether the broker will write its offset file once more as it stops. */
-    boolean expectsLastSave() {
-        return recordsSaves() && context.broker.files().hasOffsetFile();
-    }
-
-    /** A broker that fails to start also rewrites its file, with the offsets that it loaded. */
-    private boolean recordsSaves() {
-        return started || (stopped && context.store.source() == StoreRecord.Source.RECORDED);
+    /**
+     * Must be called by the thread that saves the offset file, before it writes. Waits for the disk.
+     *
+     * @param snapshot copies the table
+     * @return the rows that the file must get
+     */
+    public <T extends Map<String, ? extends Map<Integer, Long>>> T beforeSave(Supplier<T> snapshot) {
+        Term current = term;
+        if (current != null) {
+            current.saved();
+        }
+        T rows = snapshot.get();
+        // A broker that fails to start also rewrites its file, which must not make an operator's file the broker's.
+        if (started || context.store.source() == StoreRecord.Source.RECORDED) {
+            context.store.announce(rows);
+        }
+        justSaved = true;
+        return rows;
     }
 
     /** Stops following the broker. It can still accept commits while it shuts down, so its table gets a last, unsent mark. */

@@ -50,6 +50,8 @@ record Event(Kind kind, Target target, int group, int amount) {
 
         START(Severity.ROUTINE, 6),
         STOP(Severity.ROUTINE, 2),
+
+        /** With the amount 5, the broker has just begun to save its offsets. */
         CRASH(Severity.ROUTINE, 6),
         POWER_CUT(Severity.ROUTINE, 3),
         /** An odd amount selects the last slave, and an even one the first. */

@@ -48,7 +48,7 @@ enum Exemption {
     /** A master has declined Tidemark's offsets since the table was last in step. Ends with a commit or a copy. */
     FORKED_TABLE(2),
     /**
-     * An operator has replaced the table or Tidemark's data, or a crash came before the plug-in could see a save. Nothing then orders
+     * An operator has replaced the table or Tidemark's data. Nothing then orders
      * the two. Ends as {@link #FORKED_TABLE} does.
      */
     UNRELATED_TABLE(2),

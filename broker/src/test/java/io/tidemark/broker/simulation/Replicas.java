@@ -150,7 +150,6 @@ final class Replicas {
             return;
         }
         // RocketMQ 5.5.0 fails to copy only the consumer offsets.
-        slave.justSaved |= slave.delays.table.own() != master.delays.table.own();
         slave.delays.table = master.delays.table;
         slave.delays.save();
         if (world.setup.copies()) {
@@ -166,9 +165,9 @@ final class Replicas {
         copy.twin.entrySet().removeIf(twin -> world.oracle.resets.deletes(twin.getKey(), twin.getValue()));
         world.oracle.stock.copying(copy, to.tables);
         to.tables.putAll(copy);
+        to.copied.addAll(copy.own.keySet());
         to.tables.ancestry.era = to.plugin == null ? Ancestry.FOREIGN : to.tables.ancestry.era;
         to.save();
-        to.justSaved = true;
     }
 
     /** Lets a slave ask a paused master for its offsets. A promotion does not cancel that request. */

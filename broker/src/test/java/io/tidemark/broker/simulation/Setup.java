@@ -53,6 +53,9 @@ record Setup(
         REPLACED_FILE_IGNORED,
         /** The same for the files of delay offsets. */
         REPLACED_DELAY_FILE_IGNORED,
+        /** A save is known only once the plug-in has polled the file. */
+        SAVE_NOT_ANNOUNCED,
+
         /** Offsets are sent while messages that they depend on are still in the broker's memory. */
         PUBLISHED_BEFORE_WRITTEN,
         /** Offsets are sent before the log is on disk. */

@@ -42,6 +42,10 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     final boolean observes;
     final boolean startedEmpty;
     final Set<Position> pendingResets = new HashSet<>();
+
+    /** The rows that were copied from another broker, until the plug-in asks for them. */
+    final Set<String> copied = new HashSet<>();
+
     long startMillis;
     boolean paused;
 
@@ -50,9 +54,6 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
 
     /** From when the plug-in has had the time to reconnect to Tidemark. */
     long contactMillis;
-
-    /** Whether RocketMQ has saved a file since the plug-in's threads last ran. */
-    boolean justSaved;
 
     boolean hasSentNotice;
     Duty duty = new Duty(0, 0);
@@ -137,7 +138,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         world.oracle.stock.findStrays(this);
         world.oracle.protection.roleChanged(this, wasSlave);
         if (next.equals(Role.SLAVE)) {
-            justSaved |= delays.stop();
+            delays.stop();
             retries.stop();
         } else {
             delays.start(next.equals(Role.ACTING_MASTER));
@@ -161,7 +162,6 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
 
     /** Runs the broker's timers and the plug-in's threads for one slice of time. */
     void run() {
-        justSaved = false;
         long age = world.millis - startMillis;
         if (!world.setup.transientPool() || age % TRANSIENT_MILLIS == 0) {
             store.readable = store.log.size();
@@ -182,10 +182,10 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         }
         if (plugin != null) {
             plugin.tick();
-            plugin.recordSave();
+            plugin.recordSaves();
             nextFollowMillis = runThread(plugin::follow, nextFollowMillis);
             nextStepMillis = runThread(plugin::step, nextStepMillis);
-            plugin.recordSave();
+            plugin.recordSaves();
             if (world.setup.bug() == Setup.Bug.CLAMP_SAVED && isMaster()) {
                 Position.GROUPS.forEach(group -> plugin.beforePop(RowNames.of(Position.TOPIC, group)));
             }
@@ -215,7 +215,6 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         store.readable = store.log.size();
         store.flushed = store.readable;
         paused = false;
-        justSaved = false;
         world.replicas.drain(this);
         world.oracle.protection.mayRun(this);
         runReleased();
@@ -225,9 +224,6 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         }
         delays.save();
         save();
-        if (plugin != null) {
-            plugin.recordSave();
-        }
     }
 
     @Override
@@ -292,14 +288,25 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
 
     @Override
     public void commit(String row, int queueId, long offset) {
-        if (RowNames.isReplicated(row)) {
-            interfere("commits");
-            tables.putOwn(Position.of(row, queueId), offset, store);
-            return;
+        interfere("commits");
+        tables.putOwn(Position.of(row, queueId), offset, store);
+    }
+
+    @Override
+    public boolean replace(String row, @Nullable Map<Integer, Long> expected, Map<Integer, Long> next) {
+        Map<Integer, Long> fields = new ConcurrentHashMap<>(next);
+        if (world.setup.bug() == Setup.Bug.MARKS_COMPARED_ACROSS_BRANCHES) {
+            fields.put(BRANCH_FIELD, 0L);
         }
-        boolean forgetsBranch =
-                world.setup.bug() == Setup.Bug.MARKS_COMPARED_ACROSS_BRANCHES && queueId == BRANCH_FIELD;
-        tables.own.computeIfAbsent(row, name -> new ConcurrentHashMap<>()).put(queueId, forgetsBranch ? 0 : offset);
+        tables.own.put(row, fields);
+        return true;
+    }
+
+    @Override
+    public Set<String> takeCopied() {
+        Set<String> names = Set.copyOf(copied);
+        copied.clear();
+        return names;
     }
 
     @Override
@@ -342,7 +349,15 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         save();
     }
 
+    /** Lets RocketMQ read the table for a save. The process can die before it writes the file. */
+    void beginSave() {
+        if (plugin != null) {
+            plugin.beforeSave(() -> world.setup.bug() == Setup.Bug.SAVE_NOT_ANNOUNCED ? Map.of() : tables.own);
+        }
+    }
+
     void save() {
+        beginSave();
         store.save(tables);
     }
 }

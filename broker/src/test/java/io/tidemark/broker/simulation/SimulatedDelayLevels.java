@@ -63,15 +63,12 @@ final class SimulatedDelayLevels implements DelayLevels {
         }
     }
 
-    /** Returns whether it has saved the offsets. */
-    boolean stop() {
-        if (!started) {
-            return false;
+    void stop() {
+        if (started) {
+            started = false;
+            held = false;
+            save();
         }
-        started = false;
-        held = false;
-        save();
-        return true;
     }
 
     void save() {

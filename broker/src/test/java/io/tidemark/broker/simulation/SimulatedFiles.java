@@ -46,6 +46,11 @@ final class SimulatedFiles implements StoreFiles {
         }
 
         @Override
+        public long changeTime() {
+            return System.identityHashCode(file.get());
+        }
+
+        @Override
         public long pollSaved() {
             boolean saved = !Objects.equals(polled, file.get());
             polled = file.get();
@@ -76,6 +81,11 @@ final class SimulatedFiles implements StoreFiles {
     @Override
     public SavedFile delayFile() {
         return delayFile;
+    }
+
+    @Override
+    public long savedDeliveries() {
+        return store.loadDelays().own();
     }
 
     @Override

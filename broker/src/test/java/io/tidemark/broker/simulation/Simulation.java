@@ -64,7 +64,12 @@ final class Simulation {
             case DELETE_GROUP_IN_TIDEMARK -> deleteInTidemark(group);
             case START -> world.start(host);
             case STOP -> world.stop(host);
-            case CRASH -> world.end(host, host.store.readable);
+            case CRASH -> {
+                if (host.broker != null && event.amount() == 5) {
+                    host.broker.beginSave();
+                }
+                world.end(host, host.store.readable);
+            }
             case POWER_CUT -> world.end(host, host.store.flushed);
             case PROMOTE -> Optional.ofNullable(slave(event.amount())).ifPresent(world::promote);
             case DEPOSE ->
@@ -132,7 +137,7 @@ final class Simulation {
                 host.store.backup = host.store.file == null ? host.store.backup : host.store.file;
                 host.store.file = new Tables();
                 if (event.amount() % 2 == 1) {
-                    host.store.saveDelays(Delays.NONE);
+                    host.store.writeDelays(Delays.NONE);
                 }
             }
             case LOSE_FILE -> {
@@ -213,7 +218,7 @@ final class Simulation {
             }
         }
         // Restoring what a failed start has overwritten is no reset.
-        if (!host.store.record.contains(" file=" + old.digest() + " ")) {
+        if (old.digest() != host.store.savedDigest) {
             file.retries = new Delays(old.retries.own(), old.retries.own(), world.newId(), old.retries.dependency());
         }
         host.store.file = file;
@@ -224,7 +229,7 @@ final class Simulation {
         Delays old = host.snapshot.delayFile;
         if (old != null && host.store.delayFile != null && old.own() != host.store.delayFile.own()) {
             // Restoring what a failed start has overwritten is no reset.
-            boolean isLastSaved = host.store.record.contains(" delayFile=" + (1 + old.own()) + " ");
+            boolean isLastSaved = old.own() == host.store.savedDelays;
             host.store.delayFile =
                     isLastSaved ? old : new Delays(old.own(), old.own(), world.newId(), old.dependency());
             host.store.replaced = true;
@@ -238,9 +243,7 @@ final class Simulation {
         Tables file = store.file.copy();
         Position.ofGroup(group).forEach(position -> file.putOwn(position, share(store, position, percent), store));
         // An edit that changes nothing, or that undoes an earlier one, is no reset.
-        if (file.digest() != store.file.digest()
-                && file.digest() != store.savedDigest
-                && !store.record.contains(" file=" + file.digest() + " ")) {
+        if (file.digest() != store.file.digest() && file.digest() != store.savedDigest) {
             store.replaced = true;
             Position.ofGroup(group)
                     .forEach(position -> world.oracle.reset(file, store, position, share(store, position, percent)));

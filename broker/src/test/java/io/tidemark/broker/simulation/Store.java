@@ -32,6 +32,9 @@ final class Store {
     /** The digest of the file as a broker last saved it. */
     long savedDigest;
 
+    /** Likewise, the offset in the delay file. */
+    long savedDelays;
+
     final MemoryJournal standbyFile = new MemoryJournal();
 
     /** What the oracle expects of {@link #standbyFile}. A copy of the store owes nothing. */
@@ -52,6 +55,7 @@ final class Store {
         copy.delayFile = delayFile;
         copy.delayBackup = delayBackup;
         copy.savedDigest = savedDigest;
+        copy.savedDelays = savedDelays;
         copy.standbyFile.set(standbyFile.read());
         copy.record = record;
         copy.recordFollowsLastStart = recordFollowsLastStart;
@@ -84,6 +88,11 @@ final class Store {
     }
 
     void saveDelays(Delays delays) {
+        writeDelays(delays);
+        savedDelays = delays.own();
+    }
+
+    void writeDelays(Delays delays) {
         delayBackup = delayFile == null ? delayBackup : delayFile;
         delayFile = delays;
     }

@@ -117,7 +117,6 @@ final class World {
         if (broker != null) {
             host.broker = null;
             host.store.truncate(surviving);
-            host.store.replaced |= broker.justSaved;
             oracle.protection.ended(broker);
         }
     }

@@ -11,8 +11,10 @@ import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.port.SavedFile;
 import io.tidemark.broker.sync.port.StoreFiles;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     private static final int STORE_FIELD = 4;
 
     final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();
+    private final Set<String> copied = new HashSet<>();
     final Set<String> pendingResets = ConcurrentHashMap.newKeySet();
     final FakeDelayLevels delayLevels = new FakeDelayLevels();
     final MemoryJournal standbyFile = new MemoryJournal();
@@ -74,6 +77,39 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
         copy.record = record.replaceFirst("id=\\d+", "id=" + id);
         copy.commit(TableMark.ROW, STORE_FIELD, id);
         return copy;
+    }
+
+    /** Copies another broker's rows, as a slave does. */
+    void copy(Map<String, Map<Integer, Long>> rows) {
+        synchronized (copied) {
+            table.putAll(rows);
+            copied.addAll(rows.keySet());
+        }
+    }
+
+    @Override
+    public Set<String> takeCopied() {
+        synchronized (copied) {
+            Set<String> names = new HashSet<>(copied);
+            copied.clear();
+            return names;
+        }
+    }
+
+    @Override
+    public boolean replace(String row, @Nullable Map<Integer, Long> expected, Map<Integer, Long> next) {
+        return next.equals(
+                table.compute(row, (name, now) -> Objects.equals(now, expected) ? new ConcurrentHashMap<>(next) : now));
+    }
+
+    @Override
+    public long changeTime() {
+        return 0;
+    }
+
+    @Override
+    public long savedDeliveries() {
+        return 0;
     }
 
     synchronized void append() {

@@ -45,6 +45,11 @@ final class FakeDelayLevels implements DelayLevels, SavedFile {
     }
 
     @Override
+    public long changeTime() {
+        return 0;
+    }
+
+    @Override
     public long pollSaved() {
         return MISSING;
     }

@@ -55,6 +55,6 @@ class PreloadTest extends RulesFixture {
         assertThat(broker.offset(ROW, 0)).isEqualTo(offset);
         assertThat(origin.table.changes()).isEmpty();
         assertThat(text(origin.state.version)).isEqualTo(version);
-        assertThat(context.mark.stamps().of(Stamps.bucket(ROW))).isEqualTo(stamp);
+        assertThat(context.mark.read().stamps.of(Stamps.bucket(ROW))).isEqualTo(stamp);
     }
 }

@@ -34,7 +34,7 @@ class ReplicatorTest {
                 log);
         ReplicatorThreads started = new ReplicatorThreads(replicator, log);
         threads.add(started);
-        started.start();
+        started.start(() -> {});
         return replicator;
     }
 
@@ -59,7 +59,6 @@ class ReplicatorTest {
     }
 
     private void stop() {
-        broker.saves = true;
         threads.forEach(ReplicatorThreads::close);
     }
 
@@ -172,16 +171,6 @@ class ReplicatorTest {
     }
 
     @Test
-    void theSaveOfABrokerThatFailsToStartIsRecorded() {
-        broker.record = "version=1 id=5 saves=3 mark=0 file=9 backup=8 delayFile=0 delayBackup=0 deleted=0";
-        broker.fileDigest = 9;
-        broker.role = Role.STARTING;
-        start(60_000, false);
-        stop();
-        assertThat(broker.record).startsWith("version=1 id=5 ").contains(" file=1 ");
-    }
-
-    @Test
     void aCommitDuringShutdownSurvivesTheNextStart() {
         broker.commit(ROW, 0, 100);
         Replicator first = start(60_000, false);
@@ -249,7 +238,7 @@ class ReplicatorTest {
         broker.commit(ROW, 0, 500);
         await().until(() -> tidemark.offset(ROW, 0) == 500);
 
-        broker.table.putAll(new TreeMap<>(oldMaster.table));
+        broker.copy(new TreeMap<>(oldMaster.table));
 
         await().until(() -> broker.offset(ROW, 0) == 500);
         assertThat(tidemark.notices).isEmpty();

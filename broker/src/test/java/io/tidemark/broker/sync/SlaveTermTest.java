@@ -53,7 +53,7 @@ class SlaveTermTest extends TermFixture {
         tidemark.down = true;
         master.broker.commit(ROW, 0, 900);
         master.run(10);
-        slave.broker.table.putAll(master.broker.saved().table);
+        slave.broker.copy(master.broker.saved().table);
         tidemark.down = false;
         lookUp();
         assertThat(slave.query()).isEqualTo(900);
@@ -93,7 +93,7 @@ class SlaveTermTest extends TermFixture {
         slave.run(5);
         stockMaster.commit(ROW, 0, 800);
         stockMaster.commit(OTHER, 0, 7);
-        slave.broker.table.putAll(stockMaster.saved().table);
+        slave.broker.copy(stockMaster.saved().table);
         slave.run(10);
         assertThat(log.lines).anyMatch(line -> line.contains("master does not write to Tidemark"));
 

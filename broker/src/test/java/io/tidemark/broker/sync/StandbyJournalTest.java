@@ -138,7 +138,7 @@ class StandbyJournalTest extends TermFixture {
         publish(500);
         byte[] old = file.read();
         publish(10);
-        slave.broker.table.putAll(master.broker.saved().table);
+        slave.broker.copy(master.broker.saved().table);
         runBoth();
         runBoth();
         file.set(old);

@@ -135,7 +135,7 @@ class StandbyTest extends TermFixture {
         publish(ROW, 500);
         tidemark.down = true;
         publish(ROW, 10);
-        slave.broker.table.putAll(master.broker.saved().table);
+        slave.broker.copy(master.broker.saved().table);
 
         assertThat(slave.promote(2).query()).isEqualTo(10);
     }
@@ -194,7 +194,7 @@ class StandbyTest extends TermFixture {
         runBoth(2);
         master.broker.remove(ROW);
         runBoth(2);
-        slave.broker.table.putAll(copies ? master.broker.saved().table : Map.of());
+        slave.broker.copy(copies ? master.broker.saved().table : Map.of());
         runBoth(2);
 
         assertThat(slave.promote(2).broker.table).doesNotContainKey(ROW);
@@ -206,7 +206,7 @@ class StandbyTest extends TermFixture {
         tidemark.down = true;
         runBoth(10);
         ((MasterTerm) master.term).advanceMark();
-        slave.broker.table.putAll(master.broker.saved().table);
+        slave.broker.copy(master.broker.saved().table);
         slave.run(1);
         tidemark.down = false;
         master.broker.commit(ROW, 0, 500);

@@ -93,7 +93,7 @@ abstract class TermFixture {
                 }
                 for (int step = 0; step < 10; step++) {
                     millis += 100;
-                    context.store.update(() -> {});
+                    context.store.update();
                     if (term instanceof SlaveTerm slave) {
                         slave.follow();
                     }

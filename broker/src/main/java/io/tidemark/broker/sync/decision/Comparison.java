@@ -128,6 +128,7 @@ public final class Comparison {
         boolean precedes = !leads && !lineage.versions.isEmpty();
         TableState related =
                 precedes ? own.preceding(lineage.latest()) : evidence.isTrusted() ? own : own.unversioned();
-        return related.with(store, witness.sawMaster() ? Math.min(own.seen, lineage.seen) : own.seen, stamps);
+        return related.withResets(stamps, related.lastReset)
+                .with(related.merged, store, witness.sawMaster() ? Math.min(own.seen, lineage.seen) : own.seen);
     }
 }

@@ -94,12 +94,12 @@ public final class Evidence {
         int at = lineage.indexOf(own.version.branch);
         long ahead = own.version.mark - lineage.markOn(own.version.branch);
         if (at >= 0 && own.version.mark != 0 && ahead <= TableMark.LAST_STEP) {
-            return ahead < 0 && !own.isChangedOnSlave() ? Decision.Table.OLDER : Decision.Table.EQUAL;
+            return ahead < 0 && !own.has(TableState.CHANGED_ON_SLAVE) ? Decision.Table.OLDER : Decision.Table.EQUAL;
         }
-        if (own.isLost()) {
+        if (own.has(TableState.LOST)) {
             return Decision.Table.LOST;
         }
-        return at == 0 || own.isDetached() ? Decision.Table.NEWER : Decision.Table.DIVERGED;
+        return at == 0 || own.has(TableState.DETACHED) ? Decision.Table.NEWER : Decision.Table.DIVERGED;
     }
 
     public boolean hasLineage() {
@@ -120,7 +120,7 @@ public final class Evidence {
         if (own.stamps.agree(lineage.stamps, bucket)) {
             return Decision.Resets.SAME;
         }
-        return own.wasResetWhileDetached(bucket) && order != Decision.Table.OLDER
+        return own.has(TableState.resetFlag(bucket)) && order != Decision.Table.OLDER
                 ? Decision.Resets.UNKNOWN
                 : otherResets;
     }
@@ -139,7 +139,8 @@ public final class Evidence {
     }
 
     public boolean acceptsChanges(String row) {
-        return Decision.acceptsChanges(log, own.wasReplaced() ? Decision.Table.REPLACED : table, resets(row));
+        return Decision.acceptsChanges(
+                log, own.has(TableState.WAS_REPLACED) ? Decision.Table.REPLACED : table, resets(row));
     }
 
     /**

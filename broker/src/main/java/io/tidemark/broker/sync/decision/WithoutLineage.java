@@ -34,8 +34,8 @@ final class WithoutLineage {
 
     static Decision.Table order(Claim claim, TableState own) {
         long ahead = own.version.mark - claim.mark;
-        if (own.isDetached() || own.version.mark == 0 || ahead > TableMark.LAST_STEP) {
-            return own.isLost() ? Decision.Table.LOST : Decision.Table.NEWER;
+        if (own.has(TableState.DETACHED) || own.version.mark == 0 || ahead > TableMark.LAST_STEP) {
+            return own.has(TableState.LOST) ? Decision.Table.LOST : Decision.Table.NEWER;
         }
         return ahead < 0 ? Decision.Table.OLDER : Decision.Table.EQUAL;
     }

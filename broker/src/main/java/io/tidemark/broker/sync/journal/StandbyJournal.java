@@ -53,7 +53,7 @@ public final class StandbyJournal {
     /** Returns a standby with the newest recorded state that the log proves, or null. Must be called before the broker has a role. */
     public synchronized @Nullable Standby restore() {
         TableState table = context.mark.read();
-        if (table.store != context.store.id() || table.isLost()) {
+        if (table.store != context.store.id() || table.has(TableState.LOST)) {
             // The table was lost, edited or written without the plug-in, so nothing shows that the file is the later of
             // the two.
             return null;

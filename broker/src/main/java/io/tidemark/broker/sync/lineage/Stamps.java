@@ -50,6 +50,11 @@ public final class Stamps {
         return of(bucket) != UNKNOWN && of(bucket) == other.of(bucket);
     }
 
+    /** Returns these stamps, with others in some buckets. */
+    public Stamps with(IntPredicate buckets, IntToLongFunction others) {
+        return new Stamps(bucket -> buckets.test(bucket) ? others.applyAsLong(bucket) : of(bucket));
+    }
+
     /** Returns the stamps that hold for any mixture of two tables. */
     public Stamps sharedWith(Stamps other) {
         return new Stamps(bucket -> agree(other, bucket) ? of(bucket) : UNKNOWN);

@@ -4,29 +4,27 @@ import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.SavedFile;
 import io.tidemark.broker.sync.port.StoreFiles;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.StringTokenizer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The plug-in's record of what the broker has saved in this store. It shows whether the offsets that the broker loaded are
  * those that a crash or a stop left behind, or whether an operator or a run without the plug-in has changed them.
  *
  * <p>A table is <i>trusted</i> while its {@link TableMark} names this store's {@link #id}. Drawing a new id therefore withdraws
- * the trust from every copy of the table, saved or not. Thread-safe; the methods that write wait for the disk.
+ * the trust from every copy of the table, saved or not.
+ *
+ * <p>A save of the offsets is {@linkplain #announce announced} before it begins, so the file is recognized whenever the process
+ * dies. A delay file is recognized by its offsets, which only an operator lowers. Thread-safe; the methods that write wait for the disk.
  */
 public final class StoreRecord {
-    private static final List<String> FIELDS =
-            Arrays.asList("id", "saves", "mark", "file", "backup", "delayFile", "delayBackup", "deleted");
-    private static final Pattern TEXT = Pattern.compile(FIELDS.stream()
-            .map(field -> " " + field + "=([0-9]{1,18})")
-            .collect(Collectors.joining("", "version=1", "")));
+    private static final Pattern TEXT = Pattern.compile("version=1( [a-zA-Z]+=[0-9]{1,18}){8,}");
 
-    /** Follows the fields while {@link #ranUnmerged}. Earlier releases ignore it. */
-    private static final String UNMERGED = " unmerged=1";
     /** Is recorded in place of a digest, and equals none. */
     private static final long NO_DIGEST = 999_999_999_999_999_999L;
     /** The start of the record of a plug-in without lineages, whose only content is its file time. */
@@ -64,6 +62,15 @@ public final class StoreRecord {
 
     private final Saves offsetFile;
     private final Saves delayFile;
+    /** The {@linkplain #digest digest} of a table whose save has begun and is not known to have ended, or 0. */
+    private long next;
+
+    /** The offset file's {@linkplain SavedFile#changeTime change time} before that save. */
+    private long changeTime;
+
+    /** The {@linkplain StoreFiles#savedDeliveries sum} of the delay file's offsets, or -1 if it must be read again. */
+    private long deliveries = -1;
+
     /** The record on disk; empty before this process has written it. */
     private String written = "";
 
@@ -105,29 +112,35 @@ public final class StoreRecord {
         }
     }
 
-    /** @param loadedMark the mark of the table that the broker loaded */
-    public StoreRecord(StoreFiles files, LongSupplier newId, long loadedMark, long logEnd, PluginLog logger) {
+    /** @param loaded the table that the broker loaded */
+    public StoreRecord(
+            StoreFiles files,
+            LongSupplier newId,
+            Map<String, ? extends Map<Integer, Long>> loaded,
+            long logEnd,
+            PluginLog logger) {
         this.files = files;
         this.newId = newId;
         this.logger = logger;
         this.offsetFile = new Saves(files.offsetFile());
         this.delayFile = new Saves(files.delayFile());
-        Matcher record = TEXT.matcher(files.record());
-        if (record.lookingAt()) {
-            id = Long.parseLong(record.group(1));
-            saves = Long.parseLong(record.group(2));
-            savedMark = Long.parseLong(record.group(3));
-            offsetFile.set(Long.parseLong(record.group(4)), Long.parseLong(record.group(5)));
-            delayFile.set(Long.parseLong(record.group(6)), Long.parseLong(record.group(7)));
-            doubtsDelays = !delayFile.includeLoaded();
-            onlyDelaysReplaced = doubtsDelays && offsetFile.includeLoaded();
-            topicDeletedPosition = Math.min(Long.parseLong(record.group(8)), logEnd);
-            boolean saved = offsetFile.includeLoaded() && !doubtsDelays && loadedMark >= savedMark;
-            edited = !saved;
-            source = saved ? Source.RECORDED : Source.UNKNOWN;
-        } else {
+        Map<String, Long> fields = parse(files.record());
+        ToLongFunction<String> field = name -> fields.getOrDefault(name, 0L);
+        if (fields.isEmpty()) {
             boolean unversioned = files.record().startsWith(UNVERSIONED) && files.recordFollowsLastStart();
             source = unversioned ? Source.UNVERSIONED : Source.UNKNOWN;
+        } else {
+            id = field.applyAsLong("id");
+            saves = field.applyAsLong("saves");
+            savedMark = field.applyAsLong("mark");
+            offsetFile.set(field.applyAsLong("file"), field.applyAsLong("backup"));
+            delayFile.set(field.applyAsLong("delayFile"), field.applyAsLong("delayBackup"));
+            topicDeletedPosition = Math.min(field.applyAsLong("deleted"), logEnd);
+            boolean savedOffsets = recognizesOffsets(loaded, field.applyAsLong("next"), field.applyAsLong("changed"));
+            doubtsDelays = !recognizesDelays(fields.getOrDefault("delivered", Long.MAX_VALUE));
+            onlyDelaysReplaced = doubtsDelays && savedOffsets;
+            edited = !savedOffsets || doubtsDelays || MarkRow.get(loaded.get(TableMark.ROW), MarkRow.MARK) < savedMark;
+            source = edited ? Source.UNKNOWN : Source.RECORDED;
         }
         if (source != Source.RECORDED) {
             disown();
@@ -137,7 +150,55 @@ public final class StoreRecord {
         offsetFile.forgetIfLost();
         delayFile.forgetIfLost();
         savesAtStart = saves;
-        ranUnmerged = files.record().contains(UNMERGED) || !files.recordFollowsLastStart();
+        ranUnmerged = fields.containsKey("unmerged") || !files.recordFollowsLastStart();
+    }
+
+    /** Returns a record's numbers by name, or none if the text is no record of version 1. */
+    private static Map<String, Long> parse(String text) {
+        Map<String, Long> fields = new HashMap<>();
+        Matcher record = TEXT.matcher(text);
+        for (StringTokenizer words = new StringTokenizer(record.lookingAt() ? record.group() : "", " =");
+                words.hasMoreTokens(); ) {
+            fields.put(words.nextToken(), Long.valueOf(words.nextToken()));
+        }
+        return fields;
+    }
+
+    /** After an announcement, the last recorded file counts only while it is untouched. Otherwise it was put back. */
+    private boolean recognizesOffsets(Map<String, ? extends Map<Integer, Long>> loaded, long announced, long changed) {
+        if (announced != 0 && announced == digest(loaded)) {
+            offsetFile.adoptLoaded();
+            return true;
+        }
+        SavedFile file = files.offsetFile();
+        return offsetFile.includeLoaded()
+                && (announced == 0 || file.loadedDigest() == SavedFile.MISSING || file.changeTime() == changed);
+    }
+
+    private boolean recognizesDelays(long delivered) {
+        if (!delayFile.includeLoaded() && files.recordFollowsLastStart() && files.savedDeliveries() >= delivered) {
+            delayFile.adoptLoaded();
+        }
+        return delayFile.includeLoaded();
+    }
+
+    /** Returns a number above 0 for a table's content. It leaves out the names that RocketMQ 4 may save in a lossy charset. */
+    private static long digest(Map<String, ? extends Map<Integer, Long>> rows) {
+        long[] sum = {0};
+        rows.forEach((name, positions) -> {
+            if (name.chars().allMatch(c -> c < 0x80)) {
+                long row = mix(name.hashCode());
+                positions.forEach((queueId, offset) -> sum[0] += mix(mix(row + queueId) + offset));
+            }
+        });
+        return 1 + (sum[0] >>> Integer.SIZE);
+    }
+
+    /** The finalizer of SplitMix64. */
+    private static long mix(long value) {
+        long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
+        mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
+        return mixed ^ (mixed >>> 31);
     }
 
     /** Whether the broker may have been master since it last published a merge, so that its log's tail may differ from its slaves'. */
@@ -200,11 +261,7 @@ public final class StoreRecord {
 
     public synchronized void recordTopicDeleted(long logPosition) {
         topicDeletedPosition = logPosition;
-        try {
-            write(saves);
-        } catch (IOException e) {
-            report(e);
-        }
+        write(saves);
     }
 
     /** Whether Tidemark knows of a save that this store lacks. The store, with its record, is then an older copy. */
@@ -216,37 +273,41 @@ public final class StoreRecord {
     public synchronized void recordSave(long mark) {
         savesAtStart = Long.MAX_VALUE;
         savedMark = files.hasOffsetFile() ? 0 : mark;
-        try {
-            write(saves + 1);
-        } catch (IOException e) {
-            report(e);
-        }
+        write(saves + 1);
     }
 
-    /**
-     * Brings the record on disk up to date, and returns whether the broker has saved its offsets since the last call. Must
-     * not be called while a starting broker may still fail to lock its store.
-     *
-     * @param beforeRecording runs before a save is recorded, and may still {@link #disown} the saved table
-     */
-    public synchronized boolean update(Runnable beforeRecording) {
+    /** Records the rows that the broker is about to save. No other save of the offsets may be in progress. */
+    public synchronized void announce(Map<String, ? extends Map<Integer, Long>> rows) {
+        long count = poll();
+        next = digest(rows);
+        changeTime = files.offsetFile().changeTime();
+        write(count);
+    }
+
+    /** Records the saves that have ended. Must not be called while a starting broker may still fail to lock its store. */
+    public synchronized void update() {
+        write(poll());
+    }
+
+    /** Returns the new number of saves. */
+    private long poll() {
+        long count = saves;
         try {
             long saved = files.offsetFile().pollSaved();
             if (saved != SavedFile.MISSING) {
-                beforeRecording.run();
                 offsetFile.set(saved, offsetFile.last);
+                next = 0;
+                count++;
             }
             long savedDelays = files.delayFile().pollSaved();
             if (savedDelays != SavedFile.MISSING) {
                 delayFile.set(savedDelays, delayFile.last);
             }
-            write(saved == SavedFile.MISSING ? saves : saves + 1);
-            failing = false;
-            return saved != SavedFile.MISSING;
+            deliveries = savedDelays != SavedFile.MISSING || deliveries < 0 ? files.savedDeliveries() : deliveries;
         } catch (IOException e) {
             report(e);
-            return false;
         }
+        return count;
     }
 
     private void report(IOException e) {
@@ -256,26 +317,25 @@ public final class StoreRecord {
         }
     }
 
-    private void write(long newSaves) throws IOException {
-        long[] numbers = {
-            id,
-            newSaves,
-            savedMark,
-            offsetFile.last,
-            offsetFile.previous,
-            doubtsDelays ? NO_DIGEST : delayFile.last,
-            doubtsDelays ? NO_DIGEST : delayFile.previous,
-            topicDeletedPosition
-        };
-        StringBuilder text = new StringBuilder("version=1");
-        for (int i = 0; i < numbers.length; i++) {
-            text.append(' ').append(FIELDS.get(i)).append('=').append(numbers[i]);
-        }
-        text.append(ranUnmerged ? UNMERGED : "");
-        if (!written.contentEquals(text)) {
-            files.writeRecord(text.toString());
-            written = text.toString();
-            saves = newSaves;
+    /** Earlier releases ignore the fields after {@code deleted} that they do not know. */
+    private void write(long newSaves) {
+        String text = "version=1 id=" + id + " saves=" + newSaves + " mark=" + savedMark
+                + " file=" + offsetFile.last + " backup=" + offsetFile.previous
+                + " delayFile=" + (doubtsDelays ? NO_DIGEST : delayFile.last)
+                + " delayBackup=" + (doubtsDelays ? NO_DIGEST : delayFile.previous)
+                + " deleted=" + topicDeletedPosition
+                + (ranUnmerged ? " unmerged=1" : "")
+                + (doubtsDelays || deliveries < 0 ? "" : " delivered=" + deliveries)
+                + (next == 0 ? "" : " next=" + next + " changed=" + changeTime);
+        try {
+            if (!written.equals(text)) {
+                files.writeRecord(text);
+                written = text;
+                saves = newSaves;
+                failing = false;
+            }
+        } catch (IOException e) {
+            report(e);
         }
     }
 }

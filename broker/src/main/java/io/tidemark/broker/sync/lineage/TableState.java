@@ -2,11 +2,20 @@ package io.tidemark.broker.sync.lineage;
 
 /** What a broker's table says about itself in its {@link TableMark}, at one moment. Immutable. */
 public final class TableState {
+    /** The table began without any offsets, and has not been filled from Tidemark since. */
     public static final long LOST = 1;
+
+    /** The table's branch was started without a merge, so Tidemark cannot have it. */
     public static final long DETACHED = 2;
+
+    /** Consumers have committed since the mark, on a broker that was no master. */
     public static final long CHANGED_ON_SLAVE = 4;
-    static final long STOPPED = 8;
-    static final long WAS_REPLACED = 16;
+
+    /** The plug-in that wrote the row has stopped, so the broker may be running without it. */
+    public static final long STOPPED = 8;
+
+    /** The table was untrusted when a detached branch began, and has not been merged since. */
+    public static final long WAS_REPLACED = 16;
 
     /** One flag for each bucket that was reset on a detached branch, which {@link #lastReset} does not cover. */
     static final long RESET_FLAGS = 0xffff_ffffL << Short.SIZE;
@@ -42,6 +51,26 @@ public final class TableState {
         this.lastReset = lastReset;
     }
 
+    public boolean has(long flag) {
+        return (flags & flag) != 0;
+    }
+
+    TableState withFlags(long others) {
+        return new TableState(version, merged, store, seen, others, stamps, lastReset);
+    }
+
+    TableState withMark(long mark) {
+        return new TableState(new Version(version.branch, mark), merged, store, seen, flags, stamps, lastReset);
+    }
+
+    public TableState withResets(Stamps others, Version last) {
+        return new TableState(version, merged, store, seen, flags, others, last);
+    }
+
+    public TableState with(boolean isMerged, long otherStore, long otherSeen) {
+        return new TableState(version, isMerged, otherStore, otherSeen, flags, stamps, lastReset);
+    }
+
     /** Returns the state of this table once a version is known to include all of it. */
     public TableState preceding(Version later) {
         return new TableState(new Version(later.branch, later.mark - 1), true, store, seen, 0, stamps, later);
@@ -52,49 +81,17 @@ public final class TableState {
         return lastReset.branch == version.branch && lastReset.mark == version.mark + 1;
     }
 
-    public TableState with(long otherStore, long otherSeen, Stamps otherStamps) {
-        return new TableState(version, merged, otherStore, otherSeen, flags, otherStamps, lastReset);
-    }
-
     /** Returns the state of this table without a claim to any branch. */
     public TableState unversioned() {
         return new TableState(Version.NONE, merged, store, seen, 0, stamps, UNMASTERED);
-    }
-
-    /** Whether the table began without any offsets, and has not been filled from Tidemark since. */
-    public boolean isLost() {
-        return (flags & LOST) != 0;
-    }
-
-    /** Whether the table's branch was started without a merge, so that Tidemark cannot have it. */
-    public boolean isDetached() {
-        return (flags & DETACHED) != 0;
-    }
-
-    /** Whether consumers have committed since the mark, on a broker that was no master. */
-    public boolean isChangedOnSlave() {
-        return (flags & CHANGED_ON_SLAVE) != 0;
-    }
-
-    /** Whether the plug-in that wrote the row has stopped, so that the broker may be running without it. */
-    public boolean isStopped() {
-        return (flags & STOPPED) != 0;
-    }
-
-    /** Whether the table was untrusted when a detached branch began, and has not been merged since. */
-    public boolean wasReplaced() {
-        return (flags & WAS_REPLACED) != 0;
     }
 
     public boolean hasUnmasteredReset() {
         return lastReset.mark == UNMASTERED.mark;
     }
 
-    static long resetFlag(int bucket) {
+    /** Returns the one of {@link #RESET_FLAGS} that stands for a bucket. */
+    public static long resetFlag(int bucket) {
         return Long.lowestOneBit(RESET_FLAGS) << bucket;
-    }
-
-    public boolean wasResetWhileDetached(int bucket) {
-        return (flags & resetFlag(bucket)) != 0;
     }
 }

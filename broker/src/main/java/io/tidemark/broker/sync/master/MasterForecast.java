@@ -40,7 +40,7 @@ final class MasterForecast {
         this.status = status;
     }
 
-    /** Reports that the broker has just saved its table. */
+    /** Reports that the broker saves its table. */
     void saved() {
         saved = new Saved(context);
     }

@@ -39,7 +39,7 @@ public final class Origin {
     public Origin(Context context, long cut) {
         this.state = context.mark.restart();
         this.cut = cut;
-        this.ranDetached = state.isDetached() || context.store.ranUnmerged();
+        this.ranDetached = state.has(TableState.DETACHED) || context.store.ranUnmerged();
         this.table = TableCopy.of(context.offsets);
     }
 }

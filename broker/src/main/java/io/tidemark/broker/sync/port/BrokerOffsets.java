@@ -1,6 +1,8 @@
 package io.tidemark.broker.sync.port;
 
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The broker's own offset table. Rows are named {@code topic@group}. Thread-safe. */
 public interface BrokerOffsets {
@@ -9,6 +11,12 @@ public interface BrokerOffsets {
 
     /** Sets an offset as a consumer's commit would. */
     void commit(String row, int queueId, long offset);
+
+    /** Replaces the plug-in's own row as a whole, and returns true, if it still has the expected content. */
+    boolean replace(String row, @Nullable Map<Integer, Long> expected, Map<Integer, Long> next);
+
+    /** Returns the names of the rows that RocketMQ has copied from another broker since the last call. */
+    Set<String> takeCopied();
 
     /** Removes a row and its pending resets. */
     void remove(String row);

@@ -13,6 +13,9 @@ public interface SavedFile {
     /** Returns the digest of the backup as it was before this start. */
     long backupDigest();
 
+    /** Returns a number that changes whenever anybody writes or replaces the file; 0 if the file cannot be read. */
+    long changeTime();
+
     /** Returns the new digest if the broker has saved the file since the last call, and otherwise {@link #MISSING}. */
     long pollSaved() throws IOException;
 }

@@ -13,6 +13,9 @@ public interface StoreFiles {
     /** Returns the file of the delay levels' offsets. */
     SavedFile delayFile();
 
+    /** Returns the sum of the offsets that the broker would now load from that file, or -1 if it cannot be read. */
+    long savedDeliveries();
+
     /** Returns the plug-in's record as it was before this start, or "" if there was none. */
     String record();
 

@@ -105,7 +105,7 @@ public final class LineageWriter {
                         cluster,
                         context.store.id(),
                         context.store.saves(),
-                        context.mark.seen(),
+                        context.mark.read().seen,
                         context.broker.hasLocalPopRecords(),
                         checkpoints,
                         mark == 0 ? versions : versionsAt(mark),

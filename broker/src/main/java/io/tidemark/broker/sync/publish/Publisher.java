@@ -2,6 +2,7 @@ package io.tidemark.broker.sync.publish;
 
 import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.report.Invariant;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.Commits;
@@ -343,7 +344,7 @@ public final class Publisher {
         scannedNanos = now;
         // The order matters: the commits, the stamps and the mark of their resets, the table, and the end of the log.
         Commits.Taken commits = context.commits.take();
-        Stamps stamps = context.mark.stamps();
+        Stamps stamps = context.mark.read().stamps;
         long mark = context.mark.sendable();
         Set<String> names = new HashSet<>(commits.positions.keySet());
         for (String name : context.retained.takeSuperseded()) {
@@ -369,7 +370,7 @@ public final class Publisher {
         }
         Map<String, Row> changes = full ? copy.takeChanges() : copy.takeChanges(names);
         // A stamp that was renewed during the scan may or may not cover what the scan has read.
-        stamps = stamps.sharedWith(context.mark.stamps());
+        stamps = stamps.sharedWith(context.mark.read().stamps);
         OwnProgress reached = progress.get();
         boolean moved = !changes.isEmpty() || !reached.equals(scannedProgress) || !stamps.equals(scannedStamps);
         if (!moved && commits.waiters.isEmpty() && mark == scannedMark && context.adminChanges.isEmpty()) {
@@ -403,7 +404,7 @@ public final class Publisher {
         try {
             return adminWrites.write(admin, number, (rows, previous) -> {
                 rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
-                String text = lineage.next(holdBack, 0, current.progress, context.mark.stamps());
+                String text = lineage.next(holdBack, 0, current.progress, context.mark.read().stamps);
                 Write write = request(number, SkippedPositions.sendable(rows), 0, text);
                 skipped.record(rows, write(new Write(write, admin.command, SkippedPositions.sendable(previous))));
             });
@@ -431,7 +432,7 @@ public final class Publisher {
         }
         batch = null;
         if (durableMark == 0) {
-            context.mark.setLost(false);
+            context.mark.clear(TableState.LOST);
             context.store.trustDelays();
             context.store.setMerged();
         }

@@ -9,11 +9,7 @@ import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Standby;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -37,11 +33,6 @@ final class MasterCopies {
 
     private final Context context;
     private final Standby standby;
-    /** The table's row objects. A copy replaces them, and a commit does not. */
-    private final Map<String, Object> rows = new HashMap<>();
-    /** The rows that clients have committed to on this slave, which may thereby be created. */
-    private final Set<String> committedRows = new HashSet<>();
-
     /** The rows with a commit of this slave that no copy has replaced. */
     private final Set<String> changedRows = new HashSet<>();
 
@@ -65,45 +56,28 @@ final class MasterCopies {
         this.standby = standby;
         this.nextRelationNanos = context.nanos();
         this.context = context;
-        rows.putAll(context.offsets.rows());
+        // The change of role has dealt with earlier copies.
+        context.offsets.takeCopied();
     }
 
     /** Must be called before a client's commit changes the table. */
     synchronized void beforeCommit(String row) {
         changedRows.add(row);
-        expectCommit(row);
-        context.mark.setChangedOnSlave();
-    }
-
-    /** Reports a consumer's query. Its pulls may then commit, which the plug-in does not see. */
-    synchronized void expectCommit(String row) {
-        if (!rows.containsKey(row)) {
-            committedRows.add(row);
-        }
+        context.mark.set(TableState.CHANGED_ON_SLAVE);
     }
 
     /** Checks for a new copy. */
-    @SuppressWarnings("ReferenceEquality")
     synchronized void check() {
         if (closed) {
             return;
         }
         context.mark.acceptRow();
-        List<String> untouched = new ArrayList<>();
-        boolean copied = false;
-        for (Map.Entry<String, ? extends Map<Integer, Long>> row :
-                context.offsets.rows().entrySet()) {
-            String name = row.getKey();
-            Object before = rows.put(name, row.getValue());
-            if (before != row.getValue()) {
-                copied |= before != null || (RowNames.isReplicated(name) && !committedRows.remove(name));
-            } else {
-                untouched.add(name);
-            }
-        }
-        if (!copied) {
+        Set<String> copied = context.offsets.takeCopied();
+        if (copied.isEmpty()) {
             return;
         }
+        Set<String> untouched = new HashSet<>(context.offsets.rows().keySet());
+        untouched.removeAll(copied);
         synchronized (standby) {
             // A copy deletes no row, but it brings the stamps of the master's deletes.
             untouched.stream()
@@ -111,12 +85,12 @@ final class MasterCopies {
                     .forEach(context.offsets::remove);
             standby.copied();
         }
-        rows.keySet().retainAll(context.offsets.rows().keySet());
-        changedRows.retainAll(new HashSet<>(untouched));
+        changedRows.retainAll(untouched);
         if (!changedRows.isEmpty()
-                || (context.mark.read().isLost() && untouched.stream().anyMatch(RowNames::isReplicated))) {
+                || (context.mark.read().has(TableState.LOST)
+                        && untouched.stream().anyMatch(RowNames::isReplicated))) {
             // The copied mark does not cover a row that the master lacks.
-            context.mark.setChangedOnSlave();
+            context.mark.set(TableState.CHANGED_ON_SLAVE);
         }
         long now = context.nanos();
         boolean confirmed = (writtenNanos != null && now - writtenNanos < RECENT_NANOS) || hasRunningMark();
@@ -131,7 +105,7 @@ final class MasterCopies {
     /** A mark counts milliseconds while the plug-in runs, and stops with it. That shows a live plug-in without Tidemark. */
     private boolean hasRunningMark() {
         return markLead.isPresent()
-                && Math.abs(lead(context.mark.version().mark) - markLead.getAsLong())
+                && Math.abs(lead(context.mark.read().version.mark) - markLead.getAsLong())
                         < TimeUnit.NANOSECONDS.toMillis(RECENT_NANOS);
     }
 
@@ -193,13 +167,13 @@ final class MasterCopies {
             return false;
         }
         TableState own = context.mark.read();
-        return own.isLost() && !own.isChangedOnSlave() && own.store == context.store.id();
+        return own.has(TableState.LOST) && !own.has(TableState.CHANGED_ON_SLAVE) && own.store == context.store.id();
     }
 
     private boolean isRelated(TableState own, Lineage lineage) {
         return own.store == context.store.id()
                 && lineage.store != own.store
-                && !own.isChangedOnSlave()
+                && !own.has(TableState.CHANGED_ON_SLAVE)
                 && own.version.branch == lineage.latest().branch
                 && own.version.mark < lineage.latest().mark
                 && lineage.stamps.sharedWith(own.stamps).equals(lineage.stamps);

@@ -118,10 +118,7 @@ public final class SlaveTerm implements Term {
      * Tidemark is unreachable or too many lookups are waiting. Thread-safe.
      */
     public boolean lookUp(String row, int queueId, Runnable done) {
-        if (context.mark.isReplaced()) {
-            copies.check();
-        }
-        copies.expectCommit(row);
+        copies.check();
         return queries.add(row, queueId, done, status.cause.isEmpty());
     }
 

@@ -79,7 +79,7 @@ public final class Context {
         this.log = broker.log();
         this.environment = environment;
         this.mark = new TableMark(offsets, environment);
-        this.store = new StoreRecord(broker.files(), this::newId, mark.read().version.mark, log.end(), logger);
+        this.store = new StoreRecord(broker.files(), this::newId, offsets.rows(), log.end(), logger);
         this.notices = new Notices(logger, environment::nanos);
         this.adminChanges = new AdminChanges(logger, environment::nanos);
         this.resetsInFlight = new ResetsInFlight(environment::nanos);
@@ -95,7 +95,7 @@ public final class Context {
     /** Trusts a loaded table that names no store, if it is empty or a plug-in without lineages has saved it. */
     public void vouchForLoadedTable(Role role) {
         if (!mark.isReplaced()) {
-            mark.setStarted();
+            mark.clear(TableState.STOPPED);
         }
         TableState loaded = mark.read();
         boolean isSlave = role.equals(Role.SLAVE);
@@ -104,7 +104,7 @@ public final class Context {
                 startedBlank && (loaded.version.mark == 0 || (isSlave && loaded.store != store.id() && !hasOffsets()));
         if (lost) {
             mark.replace(loaded, loaded.unversioned());
-            mark.setLost(true);
+            mark.set(TableState.LOST);
             store.trustDelays();
         } else if (store.isEdited()) {
             mark.renewOnSlave(bucket -> true);

@@ -267,7 +267,7 @@ public final class Standby {
 
     /** Whether a change was made after the slave's table last changed. A copy can overtake the changes that it includes. */
     private boolean isLaterThanTable(StoredState before, StoredState after) {
-        Version own = context.mark.version();
+        Version own = context.mark.read().version;
         boolean passed = before.lineage.markOn(own.branch) > own.mark;
         if (passed || (tokenAtCopy.isPresent() && tokenAtCopy.getAsLong() < after.claim.token)) {
             tokenAtCopy = OptionalLong.empty();
@@ -276,7 +276,7 @@ public final class Standby {
     }
 
     private static boolean mayBeEdited(TableState own) {
-        return own.hasUnmasteredReset() && own.isChangedOnSlave();
+        return own.hasUnmasteredReset() && own.has(TableState.CHANGED_ON_SLAVE);
     }
 
     private void witness(StoredState before, StoredState after) {

@@ -33,7 +33,7 @@ public interface Term {
     /** Prepares the table for a commit or reset that a client is about to make in a row. */
     void beforeChange(String row);
 
-    /** Reports that the broker has saved its table, before the plug-in records that. */
+    /** Reports that the broker is about to save its table. */
     void saved();
 
     /** Rehearses this broker's next promotion or restart. Compares the whole table. */

@@ -1,0 +1,181 @@
+package io.tidemark.broker.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.broker.sync.lineage.StoreRecord;
+import io.tidemark.broker.sync.port.PluginLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Lets RocketMQ's own manager save a table, ends the process at some moment, and checks what the next start makes of the files. */
+class SavedOffsetsTest implements PluginLog {
+
+    private static final String ROW = "orders@billing";
+
+    @TempDir
+    Path store;
+
+    private long ids;
+
+    /** Public, because RocketMQ serializes the manager itself. */
+    public static final class Manager extends ConsumerOffsetManager {
+        private final String path;
+
+        Manager(Path file) {
+            path = file.toString();
+        }
+
+        @Override
+        public String configFilePath() {
+            return path;
+        }
+    }
+
+    /** One process of a broker. Its plug-in never polls unless a test says so. */
+    private final class Run {
+        final Manager manager = new Manager(file());
+        final ObservedTable table;
+        final StoreRecord record;
+
+        Run() throws IOException {
+            assertThat(manager.load()).isTrue();
+            table = new ObservedTable(manager, manager.getOffsetTable());
+            manager.setOffsetTable(table);
+            record = new StoreRecord(
+                    new RocketMqFiles(store, file(), delayFile(), false), () -> ++ids, table, 0, SavedOffsetsTest.this);
+            record.update();
+            table.onSave(snapshot -> {
+                var rows = snapshot.get();
+                record.announce(rows);
+                // A commit that comes now must not reach the file.
+                table.computeIfAbsent("orders@late", row -> new ConcurrentHashMap<>())
+                        .merge(0, 1L, Long::sum);
+                return rows;
+            });
+        }
+
+        Run save(long offset) {
+            table.computeIfAbsent(ROW, row -> new ConcurrentHashMap<>()).put(0, offset);
+            manager.persist();
+            return this;
+        }
+    }
+
+    private Path file() {
+        return store.resolve("consumerOffset.json");
+    }
+
+    private Path delayFile() {
+        return store.resolve("delayOffset.json");
+    }
+
+    private StoreRecord.Source nextStart() throws IOException {
+        return new Run().record.source();
+    }
+
+    @Test
+    void aSaveThatWasNeverPolledIsRecognized() throws IOException {
+        new Run().save(40).save(50).save(70);
+
+        assertThat(nextStart()).isEqualTo(StoreRecord.Source.RECORDED);
+        assertThat(nextStart()).isEqualTo(StoreRecord.Source.RECORDED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"before the backup", "after the backup", "within the file"})
+    void aCrashDuringASaveLeavesARecognizedFile(String moment) throws IOException {
+        Run run = new Run().save(40).save(50);
+        run.record.announce(Map.of(ROW, Map.of(0, 70L)));
+        if (!moment.equals("before the backup")) {
+            Files.copy(file(), store.resolve("consumerOffset.json.bak"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        if (moment.equals("within the file")) {
+            Files.writeString(file(), "{\"offsetTable\":{");
+        }
+
+        assertThat(nextStart()).isEqualTo(StoreRecord.Source.RECORDED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theBackupThatIsPutBackWins(boolean lastSaveWasPolled) throws IOException {
+        Run run = new Run().save(40).save(70);
+        if (lastSaveWasPolled) {
+            run.record.update();
+        }
+        Path backup = store.resolve("consumerOffset.json.bak");
+        // An operator takes longer than one tick of the file system's clock.
+        Object savedAt = Files.getAttribute(backup, "unix:ctime");
+        await().until(() -> System.currentTimeMillis() > ((FileTime) savedAt).toMillis() + 20);
+        Files.move(backup, file(), StandardCopyOption.REPLACE_EXISTING);
+
+        assertThat(new Run().record.isEdited()).isTrue();
+    }
+
+    @Test
+    void anEditOfASaveThatWasNeverPolledWins() throws IOException {
+        new Run().save(40).save(7_070);
+        Files.writeString(file(), Files.readString(file()).replace(":7070", ":20"));
+
+        assertThat(new Run().record.isEdited()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, RECORDED", "8, UNKNOWN"})
+    void aDelayFileThatWasNeverPolledIsTheBrokersUnlessItMovesBack(long offset, StoreRecord.Source source)
+            throws IOException {
+        String text = "{\"dataVersion\":{\"counter\":99},\"offsetTable\":{1:5,\"3\":%d\n}}";
+        Files.writeString(delayFile(), text.formatted(10));
+        new Run().save(40);
+        Files.writeString(delayFile(), text.formatted(offset));
+
+        assertThat(nextStart()).isEqualTo(source);
+    }
+
+    @Test
+    void theRecordOfAnEarlierReleaseIsRecognized() throws IOException {
+        new Run().save(40).record.update();
+        Path record = store.resolve("tidemark.started");
+        Files.writeString(record, Files.readString(record).replaceFirst("( deleted=0).*", "$1 unmerged=1"));
+
+        Run next = new Run();
+
+        assertThat(next.record.source()).isEqualTo(StoreRecord.Source.RECORDED);
+        assertThat(next.record.ranUnmerged()).isTrue();
+    }
+
+    @Test
+    void aCopyIsReportedOnce() throws IOException {
+        Run run = new Run().save(40);
+
+        run.manager.getOffsetTable().putAll(Map.of("orders@audit", new ConcurrentHashMap<>()));
+
+        assertThat(run.table.takeCopied()).containsExactly("orders@audit");
+        assertThat(run.table.takeCopied()).isEmpty();
+    }
+
+    @Override
+    public void info(String message) {}
+
+    @Override
+    public void warn(String message) {
+        throw new AssertionError(message);
+    }
+
+    @Override
+    public void error(String message, Throwable cause) {
+        throw new AssertionError(message, cause);
+    }
+}
