@@ -29,6 +29,16 @@
             </dependencies>
         </profile>
         <profile>
+            <id>container</id>
+            <dependencies>
+                <dependency>
+                    <groupId>org.apache.rocketmq</groupId>
+                    <artifactId>rocketmq-container</artifactId>
+                    <version>${distribution.version}</version>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
             <id>proxy</id>
             <dependencies>
                 <dependency>

@@ -14,6 +14,7 @@ import io.tidemark.scenarios.safety.ElectionScenario;
 import io.tidemark.scenarios.safety.Repeats;
 import io.tidemark.scenarios.safety.SafetyScenarios;
 import io.tidemark.scenarios.safety.Trial;
+import io.tidemark.scenarios.saves.SaveScenarios;
 import io.tidemark.scenarios.survivor.SurvivorScenarios;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.verdict.VerdictScenarios;
@@ -47,6 +48,7 @@ public final class ScenarioCatalog {
         all.add(controllerFailover(Distribution.V5_5_1));
         all.addAll(SafetyScenarios.all());
         all.addAll(FailureScenarios.all());
+        all.addAll(SaveScenarios.all());
         all.addAll(SurvivorScenarios.all());
         all.addAll(VerdictScenarios.all());
         all.addAll(delayed());

@@ -10,6 +10,7 @@ import io.tidemark.scenarios.run.Runner.Result;
 import io.tidemark.scenarios.run.Runner.Verdict;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.safety.SafetyScenarios;
+import io.tidemark.scenarios.saves.SaveScenarios;
 import io.tidemark.scenarios.survivor.SurvivorScenarios;
 import io.tidemark.scenarios.verdict.VerdictScenarios;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class RunCommand implements Callable<Integer> {
             description =
                     "Scenario names from 'list'; 'safety' for those that show that the plug-in is never worse than stock; "
                             + "'failures' for power cuts, partitions, pauses and fail-backs; "
+                            + "'saves' for brokers that end while they save their offsets; "
                             + "'survivors' for consumers that outlive their master; "
                             + "'verdicts' for those that test 'tidemark brokers check'; "
                             + "'delayed' for those with delayed, retried, timer and transactional messages; or 'all'.")
@@ -100,6 +102,7 @@ final class RunCommand implements Callable<Integer> {
                 case "all" -> ScenarioCatalog.all();
                 case "safety" -> SafetyScenarios.all();
                 case "failures" -> FailureScenarios.all();
+                case "saves" -> SaveScenarios.all();
                 case "survivors" -> SurvivorScenarios.all();
                 case "verdicts" -> VerdictScenarios.all();
                 case "delayed" -> ScenarioCatalog.delayed();

@@ -28,6 +28,8 @@ public enum Distribution {
     V5_5("server", "rocketmq550.version"),
     /** Broker, name server and controller. */
     V5_5_1("server", "rocketmq.version"),
+    /** Broker container and broker. */
+    CONTAINER("container", "rocketmq53.version"),
     /** Proxy and broker. */
     PROXY("proxy", "rocketmq550.version"),
     GRPC_CLIENT("grpc-client", "rocketmq-client-java.version");

@@ -5,6 +5,9 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 
 import io.tidemark.scenarios.rocketmq.Broker;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /** An operator changes the offset file of a stopped broker, to make a group read messages again. */
@@ -25,6 +28,11 @@ final class ReplacedFiles {
                         AS_STOCK,
                         trial -> putBack(trial, true)),
                 new SafetyScenario(
+                        "old-file-latest",
+                        "the last periodic save is put back after a clean stop, with its file times",
+                        AS_STOCK,
+                        ReplacedFiles::putBackLatest),
+                new SafetyScenario(
                         "edited-file", "the offset file is edited after a kill", AS_STOCK, ReplacedFiles::edit));
     }
 
@@ -38,6 +46,19 @@ final class ReplacedFiles {
             broker.stop();
         }
         trial.offsetFile(broker).replace(older);
+        return replay(trial, broker);
+    }
+
+    /** That is the last file that the plug-in has seen on disk, because the JVM ends just after the last save. */
+    private static Received putBackLatest(Trial trial) throws Exception {
+        Broker broker = trial.begin(EARLY);
+        trial.offsetFile(broker).awaitSaved(EARLY);
+        broker.awaitOffsetFlush();
+        Path kept = broker.installation().home().resolve("kept.json");
+        Files.copy(broker.offsetFile(), kept, StandardCopyOption.COPY_ATTRIBUTES);
+        trial.advance(broker, LATE);
+        broker.stop();
+        Files.move(kept, broker.offsetFile(), StandardCopyOption.REPLACE_EXISTING);
         return replay(trial, broker);
     }
 
