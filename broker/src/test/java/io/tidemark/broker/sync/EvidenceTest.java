@@ -1,13 +1,16 @@
 package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.sync.decision.Comparison;
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.Fact;
+import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.lineage.Version;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,61 +19,79 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EvidenceTest extends RulesFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
-            table         | relation | resets   | up to date | may lack a reset
-            2:19          | OLDER    | INCLUDED | false      | true
-            2:19 seen     | OLDER    | INCLUDED | false      | false
-            2:19 same     | OLDER    | SAME     | false      | false
-            2:19 slave    | EQUAL    | INCLUDED | false      | true
-            2:20          | EQUAL    | INCLUDED | true       | true
-            2:21          | EQUAL    | UNKNOWN  | true       | false
-            2:22          | NEWER    | UNKNOWN  | true       | false
-            2:22 replaced | REPLACED | UNKNOWN  | true       | false
-            1:10          | EQUAL    | INCLUDED | false      | true
-            1:30 sent     | DIVERGED | INCLUDED | false      | true
-            3:30          | DIVERGED | UNKNOWN  | false      | false
-            3:30 detached | NEWER    | UNKNOWN  | false      | false
-            0:0 lost      | LOST     | UNKNOWN  | false      | true
-            0:0 lost same | LOST     | SAME     | false      | false
+            table         | relation | facts
+            2:19          | OLDER    | USABLE ANCESTOR LACKS_REVISION RESETS_INCLUDED
+            2:19 seen     | OLDER    | USABLE ANCESTOR RESETS_INCLUDED
+            2:19 same     | OLDER    | USABLE ANCESTOR LACKS_REVISION SAME_STAMP RESETS_INCLUDED
+            2:19 slave    | EQUAL    | USABLE LACKS_REVISION RESETS_INCLUDED
+            2:20          | EQUAL    | USABLE UP_TO_DATE LACKS_REVISION RESETS_INCLUDED
+            2:21          | EQUAL    | USABLE UP_TO_DATE LACKS_REVISION
+            2:22          | NEWER    | USABLE UP_TO_DATE LACKS_REVISION
+            2:22 replaced | REPLACED | UP_TO_DATE LACKS_REVISION
+            1:10          | EQUAL    | USABLE LACKS_REVISION RESETS_INCLUDED
+            1:30 sent     | DIVERGED | USABLE LACKS_REVISION RESETS_INCLUDED
+            3:30          | DIVERGED | USABLE LACKS_REVISION
+            3:30 detached | NEWER    | USABLE LACKS_REVISION
+            0:0 lost      | LOST     | USABLE BLANK LACKS_REVISION
+            0:0 lost same | LOST     | USABLE BLANK LACKS_REVISION SAME_STAMP RESETS_INCLUDED
             """)
-    void relatesATableToTheLineage(
-            String table, Decision.Table relation, Decision.Resets resets, boolean upToDate, boolean mayLackReset) {
-        Evidence evidence = evidence(claim(Decision.Log.SAME), table);
+    void relatesATableToTheLineage(String table, Evidence.Table relation, String facts) {
+        Evidence evidence = evidence(claim(Evidence.Log.SAME), table);
 
         assertThat(evidence.table).isEqualTo(relation);
-        assertThat(evidence.resets(ROW)).isEqualTo(resets);
-        assertThat(evidence.isUpToDate()).isEqualTo(upToDate);
-        assertThat(evidence.mayLackReset(ROW)).isEqualTo(mayLackReset);
+        assertThat(Stream.of(Fact.values()).filter(evidence.facts(ROW)::has).map(Fact::name))
+                .containsExactlyInAnyOrder(("SAME_LOG MERGED " + facts).split(" "));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
-            log end | table         | log   | decision | proven
-            1000    | 5:19          | SAME  | LOAD     | 900
-            900     | 5:20          | SAME  | HIGHER   | 900
-            1000    | 5:21          | SAME  | HIGHER   | 900
-            1000    | 5:22          | SAME  | KEEP     | 900
-            1000    | 5:19 detached | SAME  | KEEP     | 900
-            1000    | 0:0 lost      | SAME  | FILL     | 900
-            899     | 5:19          | SHORT | KEEP     | 899
-            0       | 5:19          | OTHER | KEEP     | 0
+            log       | table         | accepts
+            SAME      | 2:22          | true
+            SHORT     | 1:30 sent     | true
+            SAME      | 3:30 same     | true
+            SAME      | 3:30          | false
+            OTHER     | 2:19          | false
+            SAME      | 2:19 replaced | false
+            UNCLAIMED | 2:19 replaced | true
+            """)
+    void acceptsTheResetsThatAreMeantForItsLogAndTable(Evidence.Log relation, String table, boolean accepts) {
+        assertThat(evidence(claim(relation), table).acceptsChanges(ROW)).isEqualTo(accepts);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
+            log end | table         | log   | takes    | proven
+            1000    | 5:19          | SAME  | all      | 900
+            900     | 5:20          | SAME  | higher   | 900
+            1000    | 5:21          | SAME  | higher   | 900
+            1000    | 5:22          | SAME  | none     | 900
+            1000    | 5:19 detached | SAME  | none     | 900
+            1000    | 0:0 lost      | SAME  | missing  | 900
+            899     | 5:19          | SHORT | none     | 899
+            0       | 5:19          | OTHER | none     | 0
             """)
     void comparesLengthsAndMarksWithoutALineage(
-            long end, String table, Decision.Log relation, Decision decision, long proven) {
+            long end, String table, Evidence.Log relation, String takes, long proven) {
         broker.end = end;
         Evidence evidence = evidence(claim(1, 20, ""), table);
 
         assertThat(evidence.log).isEqualTo(relation);
-        assertThat(evidence.decision).isEqualTo(decision);
+        boolean takesHigher = Decision.of(new Comparison(evidence, new Witness()).facts(ROW, 0, 1L, 2L, false)).isTaken();
+        assertThat(List.of(evidence.onLower().isTaken(), takesHigher, evidence.onMissing().isTaken()))
+                .containsExactly(takes.equals("all"), takes.matches("all|higher"), !takes.equals("none"));
         assertThat(evidence.provenPosition).isEqualTo(proven);
-        assertThat(evidence.isComplete()).isEqualTo(relation == Decision.Log.SAME);
+        assertThat(evidence.isComplete()).isEqualTo(relation == Evidence.Log.SAME);
     }
 
     @Test
     void localPopRecordsOutweighWhatASlaveHasSeen() {
         broker.hasLocalPopRecords = true;
 
-        assertThat(evidence(claim(1, 20, ""), "5:19").decide(ROW, Decision.Seen.PROGRESS))
-                .isEqualTo(Decision.KEEP);
+        Evidence evidence = evidence(claim(1, 20, ""), "5:19");
+        Witness witness = new Witness();
+        witness.changed(null, row(ROW, 2, false), false);
+
+        assertThat(Decision.of(new Comparison(evidence, witness).facts(ROW, 0, 1L, 2L, false)).isTaken()).isFalse();
     }
 
     @ParameterizedTest
@@ -86,7 +107,7 @@ class EvidenceTest extends RulesFixture {
             OTHER | 2:19          | true            | ''
             """)
     void aMergedTableDescendsOnlyFromWhatItIncludes(
-            Decision.Log relation, String table, boolean includes, String ancestors) {
+            Evidence.Log relation, String table, boolean includes, String ancestors) {
         List<Version> versions = evidence(claim(relation), table).ancestors(new Version(4, 40), includes);
 
         assertThat(versions.stream().map(RulesFixture::text).collect(Collectors.joining(" ")))
@@ -94,15 +115,9 @@ class EvidenceTest extends RulesFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"SAME, 0,", "SAME, 1000, 950", "SHORT, 1000, 500"})
-    void anOffsetIsProvenUpToItsCheckpoint(Decision.Log relation, long dependency, @Nullable Long proven) {
+    @CsvSource({"SAME, 0,", "SAME, 1000, 950", "SHORT, 1000, 500", "OTHER, 1000,"})
+    void anOffsetIsProvenUpToItsCheckpoint(Evidence.Log relation, long dependency, @Nullable Long proven) {
         assertThat(evidence(claim(relation), "2:19").provenOffset(ROW, 0, 950, dependency))
                 .isEqualTo(proven);
-    }
-
-    @Test
-    void takingAnOffsetOfAnotherLogBreaksAnInvariant() {
-        assertThatThrownBy(() -> evidence(claim(Decision.Log.OTHER), "2:19").provenOffset(ROW, 0, 1, 0))
-                .hasMessageStartingWith("invariant 1 is broken");
     }
 }

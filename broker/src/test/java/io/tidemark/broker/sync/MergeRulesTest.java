@@ -2,7 +2,6 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.master.Merge;
@@ -77,7 +76,7 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:19 replaced      | 100  | 100    | clone         | 100 stamp forks sent dropped
             """)
     void merges(
-            Decision.Log relation, String table, @Nullable Long own, @Nullable Long stored, String how, String result)
+            Evidence.Log relation, String table, @Nullable Long own, @Nullable Long stored, String how, String result)
             throws IOException {
         broker.mode = how.contains("observer") ? Mode.OBSERVE : Mode.FULL;
         context = contextOf(broker);
@@ -127,7 +126,7 @@ class MergeRulesTest extends RulesFixture {
                 + (broker.isResetPending(ROW, 0) ? " pending" : "")
                 + (merge.stamps().of(Stamps.bucket(ROW)) == Stamps.UNKNOWN ? " stamp" : "")
                 + (merge.stamps().of(Stamps.bucket(ROW)) == 8 ? " own" : "")
-                + (merge.includesStored() ? "" : " forks")
+                + (merge.report.includesStored ? "" : " forks")
                 + (copy.countChanges() > 0 ? " sent" : "")
                 + " outdated".repeat(merge.report.outdated)
                 + " rewound".repeat(merge.report.rewound)

@@ -2,7 +2,6 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.Stamps;
@@ -40,7 +39,7 @@ class PreloadTest extends RulesFixture {
             String version,
             long stamp) {
         broker.commit(ROW, 0, own);
-        Evidence evidence = evidence(claim(Decision.Log.SAME), table);
+        Evidence evidence = evidence(claim(Evidence.Log.SAME), table);
         context.mark.replace(context.mark.read(), evidence.own);
         Origin origin = new Origin(context, broker.end);
         if (how.equals("touched")) {

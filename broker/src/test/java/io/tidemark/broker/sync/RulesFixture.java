@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync;
 
-import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Lineage;
@@ -41,7 +40,7 @@ abstract class RulesFixture extends TermFixture {
     }
 
     /** Returns a claim whose offsets the broker's log proves up to 900, up to 500, or not at all. */
-    static Claim claim(Decision.Log log) {
+    static Claim claim(Evidence.Log log) {
         return switch (log) {
             case SAME -> claim(1, 20, lineage(2, 20, 7, new Checkpoint(900, 1)).format());
             case SHORT ->
@@ -84,7 +83,7 @@ abstract class RulesFixture extends TermFixture {
 
     Evidence evidence(Claim claim, String table) {
         TableState own = table(table);
-        return new Evidence(broker, context.store, claim, own, own.merged, broker.end);
+        return new Evidence(broker, context.store, claim, own, own.merged, broker.end, broker.mode);
     }
 
     static Row row(String name, long offset, boolean held) {

@@ -2,7 +2,6 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.lineage.Checkpoint;
@@ -39,14 +38,14 @@ class WitnessTest extends RulesFixture {
             table | copied | token | branch | mark | stamp | offset | seen     | saw a master
             3:30  | false  | 1     | 2      | 22   | 7     | 200    | PROGRESS | true
             3:30  | false  | 1     | 2      | 20   | 8     | 200    | PROGRESS | false
-            3:30  | false  | 1     | 2      | 22   | 7     | 100    | NOTHING  | true
+            3:30  | false  | 1     | 2      | 22   | 7     | 100    | NONE     | true
             3:30  | false  | 1     | 2      | 22   | 7     | 50     | PROGRESS | true
             3:30  | false  | 1     | 2      | 22   | 8     | 50     | RESET    | true
-            3:30  | false  | 2     | 2      | 22   | 8     | 50     | NOTHING  | false
-            3:30  | false  | 1     | 4      | 22   | 8     | 50     | NOTHING  | false
-            3:30  | false  | 1     | 2      | 18   | 8     | 50     | NOTHING  | false
-            3:30  | true   | 1     | 2      | 22   | 7     | 200    | NOTHING  | false
-            2:20  | false  | 1     | 2      | 22   | 7     | 200    | NOTHING  | false
+            3:30  | false  | 2     | 2      | 22   | 8     | 50     | NONE     | false
+            3:30  | false  | 1     | 4      | 22   | 8     | 50     | NONE     | false
+            3:30  | false  | 1     | 2      | 18   | 8     | 50     | NONE     | false
+            3:30  | true   | 1     | 2      | 22   | 7     | 200    | NONE     | false
+            2:20  | false  | 1     | 2      | 22   | 7     | 200    | NONE     | false
             2:19  | true   | 1     | 2      | 22   | 7     | 200    | PROGRESS | true
             """)
     void seesOnlyWhatOneMasterDoesAfterTheTablesLastChange(
@@ -57,7 +56,7 @@ class WitnessTest extends RulesFixture {
             long mark,
             long stamp,
             long offset,
-            Decision.Seen seen,
+            Witness.Change seen,
             boolean sawMaster) {
         context.mark.replace(context.mark.read(), table(table));
         standby.receive(state(1, 2, 20, 7, 900, row(ROW, 100, false)), true);
@@ -79,7 +78,7 @@ class WitnessTest extends RulesFixture {
         standby.receive(first, true);
         standby.receive(state(1, 2, 22, 7, 900, row(ROW, 100, true)), true);
         witness.servedReset(ROW, 0, first.lineage);
-        assertThat(List.of(witness.of(ROW, 0), witness.of(OTHER, 0))).containsOnly(Decision.Seen.RESET);
+        assertThat(List.of(witness.of(ROW, 0), witness.of(OTHER, 0))).containsOnly(Witness.Change.RESET);
 
         if (copied) {
             standby.copied();
@@ -87,7 +86,7 @@ class WitnessTest extends RulesFixture {
             standby.receive(state(2, 4, 30, 7, 900), false);
         }
 
-        assertThat(List.of(witness.of(ROW, 0), witness.of(OTHER, 0))).containsOnly(Decision.Seen.NOTHING);
+        assertThat(List.of(witness.of(ROW, 0), witness.of(OTHER, 0))).containsOnly(Witness.Change.NONE);
         assertThat(witness.hasServedReset(ROW, 0, first.lineage)).isFalse();
     }
 
@@ -100,7 +99,7 @@ class WitnessTest extends RulesFixture {
 
         for (int queueId = 0; queueId < 4; queueId++) {
             assertThat(witness.of(ROW, queueId))
-                    .isEqualTo(queueId == committed ? Decision.Seen.NOTHING : Decision.Seen.PROGRESS);
+                    .isEqualTo(queueId == committed ? Witness.Change.NONE : Witness.Change.PROGRESS);
         }
     }
 

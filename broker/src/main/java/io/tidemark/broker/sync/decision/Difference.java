@@ -1,8 +1,5 @@
 package io.tidemark.broker.sync.decision;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-
 /** How a broker's offset of one position relates to Tidemark's. A missing offset is below every other. */
 public enum Difference {
     NONE,
@@ -15,18 +12,8 @@ public enum Difference {
     /** Nothing shows which offset is later, so the broker keeps its own. */
     DOUBT;
 
-    /** @param onlyProgress whether Tidemark has no reset of the position that the broker lacks */
-    static Difference of(Decision decision, boolean onlyProgress, @Nullable Long own, @Nullable Long stored) {
-        if (Objects.equals(own, stored)) {
-            return NONE;
-        }
-        if (stored != null && (own == null || own < stored)) {
-            return decision.takes(own, stored) ? BEHIND : DOUBT;
-        }
-        return decision == Decision.LOAD ? RESET : onlyProgress ? AHEAD : DOUBT;
-    }
-
-    public boolean isTaken() {
+    /** Whether Tidemark's offset is the later one. */
+    public boolean isLater() {
         return this == BEHIND || this == RESET;
     }
 }

@@ -1,17 +1,15 @@
 package io.tidemark.broker.sync.decision;
 
-import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.StoreRecord;
-import io.tidemark.broker.sync.lineage.TableMark;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.MessageLog;
-import io.tidemark.broker.sync.report.Invariant;
+import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.Claim;
@@ -24,13 +22,39 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a broker's log and table with the {@link Lineage} of Tidemark's offsets, for a {@link Decision}. Immutable. */
+/** Compares a broker's log and table with the {@link Lineage} of Tidemark's offsets, and yields their {@link Facts}. Immutable. */
 public final class Evidence {
-    public final Decision.Log log;
-    public final Decision.Table table;
+    /** How the broker's log relates to the log that Tidemark's offsets refer to. */
+    public enum Log {
+        /** No broker has written Tidemark's offsets. They come from an import or from the consumer plug-in. */
+        UNCLAIMED,
+        /** The log has every message that the offsets depend on. */
+        SAME,
+        /** The logs have a common beginning, but this log lacks messages that the offsets depend on. */
+        SHORT,
+        OTHER
+    }
 
-    /** The decision for the rows whose stamps differ. */
-    public final Decision decision;
+    /** How the broker's table relates to Tidemark's offsets. */
+    public enum Table {
+        /** Tidemark's offsets descend from the table. */
+        OLDER,
+        /** Both have the same mark, so they differ at most by the last second of progress. */
+        EQUAL,
+        /** The broker started without any offsets. */
+        LOST,
+        /** The table has changed since Tidemark last had it. */
+        NEWER,
+        /** Tidemark's offsets do not descend from the table, nor is the table known to descend from them. */
+        DIVERGED,
+        /** Tidemark's offsets depend on POP records that only another store has. */
+        LACKS_POP_RECORDS,
+        /** The table was put back, edited, or written by a broker without the plug-in. */
+        REPLACED
+    }
+
+    public final Log log;
+    public final Table table;
 
     /** The log position up to which the broker's log is known to be the log of Tidemark's offsets. */
     public final long provenPosition;
@@ -40,74 +64,67 @@ public final class Evidence {
 
     public final TableState own;
     public final Claim claim;
+
+    /** The facts of a row whose stamp differs from Tidemark's. */
+    public final Facts facts;
+
+    private final Relation relation;
     private final MessageLog messages;
     private final String cluster;
-    private final boolean merged;
-    private final boolean lacksPopRecords;
-
-    /** How the table would relate to Tidemark's offsets if it were trusted. */
-    private final Decision.Table order;
-
-    /** How the resets of the rows compare whose stamps differ. */
-    private final Decision.Resets otherResets;
 
     /**
      * @param own the table's row when the broker got its role
      * @param cut the end of the log at that time
      */
-    public Evidence(Broker broker, StoreRecord store, Claim claim, TableState own, boolean merged, long cut) {
+    public Evidence(Broker broker, StoreRecord store, Claim claim, TableState own, boolean merged, long cut, Mode mode) {
         this.claim = claim;
         this.own = own;
-        this.merged = merged;
         this.messages = broker.log();
         this.cluster = Lineage.clusterName(broker.cluster());
-        boolean included;
-        if (hasLineage()) {
-            Lineage stored = Lineage.parse(claim.lineage);
-            List<Checkpoint> proven = new ArrayList<>(stored.checkpoints);
-            while (!proven.isEmpty() && !proven.get(0).isIn(messages, cut)) {
-                proven.remove(0);
-            }
-            lineage = stored.withCheckpoints(proven);
-            provenPosition = proven.isEmpty() ? 0 : proven.get(0).position;
-            boolean complete = !proven.isEmpty() && proven.size() == stored.checkpoints.size();
-            log = complete ? Decision.Log.SAME : provenPosition > 0 ? Decision.Log.SHORT : Decision.Log.OTHER;
-            lacksPopRecords = stored.localPopRecords && stored.store != store.id();
-            order = order(own, lineage);
-            included = lineage.markOn(own.lastReset.branch) >= Math.max(1, own.lastReset.mark)
-                    || (order == Decision.Table.OLDER && !own.hasUnmasteredReset());
-        } else {
-            lineage = WithoutLineage.lineage(claim);
-            provenPosition = WithoutLineage.provenPosition(claim, cut);
-            log = WithoutLineage.log(claim, cut);
-            lacksPopRecords = broker.hasLocalPopRecords() && broker.isReplica();
-            order = WithoutLineage.order(claim, own);
-            included = order == Decision.Table.OLDER || order == Decision.Table.EQUAL;
-        }
+        relation = claim.lineage.isEmpty()
+                ? WithoutLineage.relate(claim, own, broker, cut)
+                : Relation.of(Lineage.parse(claim.lineage), own, messages, cut, store.id());
+        lineage = relation.lineage;
+        log = relation.log;
+        provenPosition = relation.provenPosition;
         boolean trusted = own.store == store.id() && !store.isOlderThan(lineage);
-        table = !trusted ? Decision.Table.REPLACED : lacksPopRecords ? Decision.Table.LACKS_POP_RECORDS : order;
-        otherResets = included ? Decision.Resets.INCLUDED : Decision.Resets.UNKNOWN;
-        decision = Decision.of(log, table, otherResets, merged);
+        table = !trusted ? Table.REPLACED : relation.lacksPopRecords ? Table.LACKS_POP_RECORDS : relation.order;
+        boolean isNew = relation.order == Table.NEWER || (table == Table.EQUAL && own.version.mark >= lineage.latest().mark);
+        facts = Facts.NONE
+                .with(Fact.UNCLAIMED, log == Log.UNCLAIMED)
+                .with(Fact.SAME_LOG, log == Log.SAME)
+                .with(Fact.OTHER_LOG, log == Log.OTHER)
+                .with(Fact.USABLE, trusted && !relation.lacksPopRecords)
+                .with(Fact.MERGED, merged)
+                .with(Fact.ANCESTOR, table == Table.OLDER)
+                .with(Fact.BLANK, table == Table.LOST)
+                .with(Fact.UP_TO_DATE, relation.isOnLatestBranch && isNew)
+                .with(Fact.LACKS_REVISION, relation.lacksRevision)
+                .with(Fact.OBSERVER, mode == Mode.OBSERVE)
+                .with(Fact.RESETS_INCLUDED, relation.includesResets);
     }
 
-    private static Decision.Table order(TableState own, Lineage lineage) {
-        int at = lineage.indexOf(own.version.branch);
-        long ahead = own.version.mark - lineage.markOn(own.version.branch);
-        if (at >= 0 && own.version.mark != 0 && ahead <= TableMark.LAST_STEP) {
-            return ahead < 0 && !own.has(TableState.CHANGED_ON_SLAVE) ? Decision.Table.OLDER : Decision.Table.EQUAL;
+    public Facts facts(String row) {
+        int bucket = Stamps.bucket(row);
+        if (own.stamps.agree(lineage.stamps, bucket)) {
+            return facts.with(Fact.SAME_STAMP, true).with(Fact.RESETS_INCLUDED, true);
         }
-        if (own.has(TableState.LOST)) {
-            return Decision.Table.LOST;
-        }
-        return at == 0 || own.has(TableState.DETACHED) ? Decision.Table.NEWER : Decision.Table.DIVERGED;
+        boolean hasUnsentReset = own.has(TableState.resetFlag(bucket)) && relation.order != Table.OLDER;
+        return hasUnsentReset ? facts.with(Fact.RESETS_INCLUDED, false) : facts;
     }
 
-    public boolean hasLineage() {
-        return !claim.lineage.isEmpty();
+    /** Decides a lower offset in a row whose stamp differs. The broker takes that only if it takes all offsets. */
+    public Decision onLower() {
+        return Decision.of(facts.withOffsets(1L, 0L));
+    }
+
+    /** Decides a missing position in such a row. The broker takes that if it takes any offset. */
+    public Decision onMissing() {
+        return Decision.of(facts.withOffsets(null, 0L));
     }
 
     public boolean isTrusted() {
-        return table != Decision.Table.REPLACED;
+        return table != Table.REPLACED;
     }
 
     /** Whether the offsets belong to a broker of the same name in another RocketMQ cluster. */
@@ -115,32 +132,20 @@ public final class Evidence {
         return provenPosition == 0 && !lineage.cluster.isEmpty() && !lineage.cluster.equals(cluster);
     }
 
-    public Decision.Resets resets(String row) {
-        int bucket = Stamps.bucket(row);
-        if (own.stamps.agree(lineage.stamps, bucket)) {
-            return Decision.Resets.SAME;
-        }
-        return own.has(TableState.resetFlag(bucket)) && order != Decision.Table.OLDER
-                ? Decision.Resets.UNKNOWN
-                : otherResets;
-    }
-
-    public Decision decide(String row) {
-        return Decision.of(log, table, resets(row), merged);
-    }
-
-    public Decision decide(String row, Decision.Seen seen) {
-        return lacksPopRecords ? decide(row) : Decision.of(log, table, resets(row), merged, seen);
-    }
-
     /** Whether the broker has all that Tidemark's offsets depend on. */
     public boolean isComplete() {
-        return log == Decision.Log.SAME && !lacksPopRecords;
+        return log == Log.SAME && !relation.lacksPopRecords;
     }
 
+    /**
+     * Whether the resets and deletes that wait in Tidemark for a row are meant for this log and table. A replaced table may be months
+     * later than they are, as after a run without the plug-in.
+     */
     public boolean acceptsChanges(String row) {
-        return Decision.acceptsChanges(
-                log, own.has(TableState.WAS_REPLACED) ? Decision.Table.REPLACED : table, resets(row));
+        if (!isTrusted() || own.has(TableState.WAS_REPLACED)) {
+            return log == Log.UNCLAIMED;
+        }
+        return log != Log.OTHER && (table != Table.DIVERGED || facts(row).has(Fact.RESETS_INCLUDED));
     }
 
     /**
@@ -149,9 +154,11 @@ public final class Evidence {
      * @param dependency a log position that the offset may depend on although the lineage does not say so, or 0
      */
     public @Nullable Long provenOffset(String row, int queueId, long stored, long dependency) {
-        Invariant.PROVEN_LOG.check(log != Decision.Log.OTHER);
+        if (log == Log.OTHER) {
+            return null;
+        }
         String topic = RowNames.topic(row);
-        boolean isShort = log == Decision.Log.SHORT;
+        boolean isShort = log == Log.SHORT;
         // A queue that was empty at the checkpoint may belong to a topic that has been created again since.
         boolean mayExtend =
                 !isShort && dependency > provenPosition && messages.contains(topic, queueId, 1, provenPosition);
@@ -165,7 +172,7 @@ public final class Evidence {
     /** Returns Tidemark's delay offsets as far as they are proven. Only a replaced file moves them back, so the higher one is later. */
     public DelayOffsets delaysToTake() {
         Map<Integer, Long> taken = new HashMap<>();
-        if (log == Decision.Log.SAME && isTrusted()) {
+        if (log == Log.SAME && isTrusted()) {
             lineage.delays.byLevel.forEach((level, offset) -> {
                 if (messages.contains(DelayLevels.TOPIC, level - 1, offset, provenPosition)) {
                     taken.put(level, messages.resumeAt(DelayLevels.TOPIC, level - 1, offset, provenPosition));
@@ -173,24 +180,6 @@ public final class Evidence {
             });
         }
         return new DelayOffsets(taken);
-    }
-
-    /** Whether the table's version is that of Tidemark's offsets, or a later one of their branch. */
-    public boolean isUpToDate() {
-        boolean sameBranch = !hasLineage() || lineage.indexOf(own.version.branch) == 0;
-        return sameBranch
-                && (order == Decision.Table.NEWER
-                        || (table == Decision.Table.EQUAL && own.version.mark >= lineage.latest().mark));
-    }
-
-    /** Whether a row may precede the reset that Tidemark holds for it, as far as that can be shown. */
-    public boolean mayLackReset(String row) {
-        if (log == Decision.Log.UNCLAIMED) {
-            return decision == Decision.FILL;
-        }
-        boolean precedes = resets(row) == Decision.Resets.INCLUDED
-                || (table == Decision.Table.LOST && resets(row) != Decision.Resets.SAME);
-        return precedes && (!hasLineage() || own.seen < lineage.seen);
     }
 
     /**
@@ -201,12 +190,12 @@ public final class Evidence {
      */
     public List<Version> ancestors(Version latest, boolean includesStored) {
         List<Version> ancestors = new ArrayList<>();
-        if (!isTrusted() || log == Decision.Log.SHORT || log == Decision.Log.OTHER) {
+        if (!isTrusted() || log == Log.SHORT || log == Log.OTHER) {
             return ancestors;
         }
         List<Version> candidates = new ArrayList<>(Arrays.asList(latest, own.version));
         int at = lineage.indexOf(own.version.branch);
-        if (includesStored && log == Decision.Log.SAME) {
+        if (includesStored && log == Log.SAME) {
             candidates.removeIf(version -> version.mark <= lineage.markOn(version.branch));
             candidates.addAll(lineage.versions);
         } else if (at >= 0) {
@@ -221,16 +210,16 @@ public final class Evidence {
 
     /** Returns why the broker declines offsets that Tidemark has, if it does. */
     public Notice objection() {
-        if (log != Decision.Log.SAME) {
-            return log == Decision.Log.SHORT ? Notice.SHORT_LOG : Notice.OTHER_LOG;
+        if (log != Log.SAME) {
+            return log == Log.SHORT ? Notice.SHORT_LOG : Notice.OTHER_LOG;
         }
         return !isTrusted()
                 ? Notice.REPLACED_FILE
-                : table == Decision.Table.LACKS_POP_RECORDS ? Notice.POP_RECORDS : Notice.DIVERGED;
+                : table == Table.LACKS_POP_RECORDS ? Notice.POP_RECORDS : Notice.DIVERGED;
     }
 
     @Override
     public String toString() {
-        return "log=" + log + " table=" + table + " decision=" + decision + " lineage=" + hasLineage();
+        return "log=" + log + " table=" + table + " lineage=" + !claim.lineage.isEmpty();
     }
 }

@@ -9,7 +9,6 @@ import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One state of Tidemark's offsets that a broker has read without the claim. Not thread-safe. */
@@ -23,10 +22,9 @@ public final class StoredState {
     /** All rows, by name. */
     public final Map<String, Row> rows;
 
-    /** Takes a later offset into the broker's table. */
-    public interface Taker {
-        /** Returns false if the broker keeps its own offset. */
-        boolean take(String row, int queueId, long offset);
+    /** Decides a position whose offsets differ, or a row that Tidemark lacks, and may carry that out. */
+    public interface Decider {
+        Decision decide(String row, int queueId, Facts facts);
     }
 
     public StoredState(Claim claim, long revision, Map<String, Row> rows) {
@@ -63,34 +61,29 @@ public final class StoredState {
                 : null;
     }
 
-    /**
-     * Compares all of a table with this state, and offers each later offset and each delete. A held reset is left to the merge, which
-     * alone can release it.
-     *
-     * @param deleter deletes a row and returns true, or returns false
-     */
-    public void compare(Comparison comparison, TableCopy table, Taker taker, Predicate<String> deleter) {
+    /** Compares all of a table with this state. A held reset is left to the merge, which alone can release it. */
+    public Descent compare(Comparison comparison, TableCopy table, Decider decider) {
+        Descent descent = new Descent(comparison);
         for (Row row : rows.values()) {
+            String name = row.key();
             if (table.hasAll(row)) {
-                continue;
-            }
-            for (int i = 0; i < row.size(); i++) {
-                Difference difference = comparison.compare(
-                        row.key(), row.queueId(i), table.get(row.key(), row.queueId(i)), row.offset(i), row.held(i));
-                if (row.held(i)) {
-                    comparison.kept(row.key(), difference.isTaken() ? Difference.RESET : difference);
-                } else if (!difference.isTaken() || !taker.take(row.key(), row.queueId(i), row.offset(i))) {
-                    comparison.kept(row.key(), difference);
+ continue;
+ }
+ for (int i = 0; i < row.size(); i++) {
+                int queueId = row.queueId(i);
+                Facts facts = comparison.facts(name, queueId, table.get(name, queueId), row.offset(i), row.held(i));
+                Decision decision = row.held(i) ? Decision.of(facts) : decider.decide(name, queueId, facts);
+                descent.add(name, decision);
+                if (row.held(i) && decision.difference.isLater()) {
+                    descent.addUnstampedReset(name);
                 }
             }
         }
         for (String name : table.names()) {
             if (!rows.containsKey(name) && RowNames.isStorable(name)) {
-                Difference difference = comparison.compareAbsent(name, false);
-                if (!difference.isTaken() || !deleter.test(name)) {
-                    comparison.kept(name, difference);
-                }
+                descent.add(name, decider.decide(name, 0, comparison.factsOfAbsent(name, false)));
             }
         }
+        return descent;
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.TableMark;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
+import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.wire.Claim;
 import java.util.Collections;
 
@@ -14,29 +15,35 @@ import java.util.Collections;
 final class WithoutLineage {
     private WithoutLineage() {}
 
-    static Lineage lineage(Claim claim) {
-        return Lineage.EMPTY.withVersions(Collections.singletonList(new Version(Version.UNKNOWN_BRANCH, claim.mark)));
+    static Relation relate(Claim claim, TableState own, Broker broker, long cut) {
+        Relation relation = new Relation();
+        relation.lineage =
+                Lineage.EMPTY.withVersions(Collections.singletonList(new Version(Version.UNKNOWN_BRANCH, claim.mark)));
+        relation.provenPosition = claim.mark == 0 ? cut : Math.min(cut, claim.logPosition);
+        relation.log = log(claim, cut);
+        relation.lacksPopRecords = broker.hasLocalPopRecords() && broker.isReplica();
+        relation.order = order(claim, own);
+        relation.includesResets = relation.order == Evidence.Table.OLDER || relation.order == Evidence.Table.EQUAL;
+        relation.isOnLatestBranch = true;
+        relation.lacksRevision = relation.log != Evidence.Log.UNCLAIMED;
+        return relation;
     }
 
-    static long provenPosition(Claim claim, long cut) {
-        return claim.mark == 0 ? cut : Math.min(cut, claim.logPosition);
-    }
-
-    static Decision.Log log(Claim claim, long cut) {
+    private static Evidence.Log log(Claim claim, long cut) {
         if (claim.mark == 0) {
-            return Decision.Log.UNCLAIMED;
+            return Evidence.Log.UNCLAIMED;
         }
         if ((claim.logPosition == 0) != (cut == 0)) {
-            return Decision.Log.OTHER;
+            return Evidence.Log.OTHER;
         }
-        return claim.logPosition <= cut ? Decision.Log.SAME : Decision.Log.SHORT;
+        return claim.logPosition <= cut ? Evidence.Log.SAME : Evidence.Log.SHORT;
     }
 
-    static Decision.Table order(Claim claim, TableState own) {
+    private static Evidence.Table order(Claim claim, TableState own) {
         long ahead = own.version.mark - claim.mark;
         if (own.has(TableState.DETACHED) || own.version.mark == 0 || ahead > TableMark.LAST_STEP) {
-            return own.has(TableState.LOST) ? Decision.Table.LOST : Decision.Table.NEWER;
+            return own.has(TableState.LOST) ? Evidence.Table.LOST : Evidence.Table.NEWER;
         }
-        return ahead < 0 ? Decision.Table.OLDER : Decision.Table.EQUAL;
+        return ahead < 0 ? Evidence.Table.OLDER : Evidence.Table.EQUAL;
     }
 }

@@ -18,6 +18,13 @@ import org.jspecify.annotations.Nullable;
  * where their lineages do not. Not thread-safe.
  */
 public final class Witness {
+    /** What a master has done to a position. */
+    public enum Change {
+        NONE,
+        PROGRESS,
+        RESET
+    }
+
     /** By row name, two bits per queue id: the position has moved, and it was reset. */
     private final Map<String, BitSet> rows = new HashMap<>();
 
@@ -99,12 +106,12 @@ public final class Witness {
         return deletedRows.contains(row);
     }
 
-    public Decision.Seen of(String row, int queueId) {
+    public Change of(String row, int queueId) {
         BitSet bits = rows.get(row);
         if (wasDeleted(row) || (bits != null && bits.get(2 * queueId + 1))) {
-            return Decision.Seen.RESET;
+            return Change.RESET;
         }
-        return bits != null && bits.get(2 * queueId) ? Decision.Seen.PROGRESS : Decision.Seen.NOTHING;
+        return bits != null && bits.get(2 * queueId) ? Change.PROGRESS : Change.NONE;
     }
 
     public void servedReset(String row, int queueId, Lineage lineage) {

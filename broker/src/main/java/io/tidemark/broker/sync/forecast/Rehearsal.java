@@ -57,11 +57,11 @@ public final class Rehearsal {
 
     /** Records the risks that concern the whole table. */
     public void judge(Evidence evidence) {
-        if (!evidence.hasLineage()) {
+        if (evidence.claim.lineage.isEmpty()) {
             add(Risk.NO_LINEAGE);
         } else if (!evidence.isComplete() || !evidence.isTrusted()) {
             // A new slave has no log to compare yet.
-            add(evidence.log == Decision.Log.OTHER && log.end() == 0 ? Risk.LAGGING : Risk.of(evidence));
+            add(evidence.log == Evidence.Log.OTHER && log.end() == 0 ? Risk.LAGGING : Risk.of(evidence));
         }
     }
 
@@ -79,7 +79,7 @@ public final class Rehearsal {
                 }
                 boolean isDeclined = row.held(i)
                         ? !comparison.acceptsChanges(row)
-                        : comparison.compare(row.key(), row.queueId(i), own, row.offset(i), false) == Difference.DOUBT;
+                        : Decision.of(comparison.facts(row.key(), row.queueId(i), own, row.offset(i), false)).difference == Difference.DOUBT;
                 long repeats = Repeats.between(log, row.key(), row.queueId(i), own, row.offset(i));
                 repeatsWithout += repeats;
                 if (!isStorable) {

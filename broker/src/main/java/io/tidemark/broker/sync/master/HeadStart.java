@@ -98,7 +98,7 @@ final class HeadStart {
 
     /** Watching a silent holder takes most of the attach timeout, so its offsets are taken meanwhile. */
     void takeFromSilentHolder(Origin origin, Tidemark tidemark, Evidence evidence) throws IOException {
-        if (complete || context.observes || !evidence.isComplete() || !evidence.hasLineage()) {
+        if (complete || context.observes || !evidence.isComplete() || evidence.claim.lineage.isEmpty()) {
             return;
         }
         Claim claim = evidence.claim;

@@ -77,9 +77,9 @@ final class MasterDelays {
         });
     }
 
-    /** Takes nothing, and reports the observation once it is complete. */
-    void observe(Observation observation, String facts) {
-        onLoaded.add(loaded -> context.notices.record("observed", observation.describe(facts, loaded)));
+    /** Passes on the offsets that the broker has loaded once they are known, or null if it does not deliver. */
+    void onLoaded(Consumer<@Nullable DelayOffsets> listener) {
+        onLoaded.add(listener);
     }
 
     /** Whether the delivery began before later offsets were found. */

@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync.master;
 
-import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.lineage.OwnProgress;
@@ -345,7 +344,7 @@ public final class MasterTerm implements Term {
         }
         if (claim.token == 0 && tidemark.list("").rows.isEmpty()) {
             headStart.foundNothing();
-        } else if (context.observes && claim.token == 0 && evidence.log == Decision.Log.UNCLAIMED) {
+        } else if (context.observes && claim.token == 0 && evidence.log == Evidence.Log.UNCLAIMED) {
             context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + context.broker.address());
             return stayOut("Tidemark has positions of this broker from another source");
         }
@@ -382,11 +381,8 @@ public final class MasterTerm implements Term {
         origin = null;
         if (!context.observes) {
             delays.take(evidence);
-        } else if (takeover != null) {
-            boolean late = context.nanos() - startedNanos >= context.attachTimeoutNanos;
-            delays.observe(new Observation(context, stored, evidence, before.table, late), takeover.facts(evidence));
-            takeover = null;
         }
+        boolean late = context.nanos() - startedNanos >= context.attachTimeoutNanos;
         long seen = stored.overflowed || stored.unseen.values().stream().anyMatch(Rows::isReset)
                 ? stored.revision
                 : Math.min(Math.max(before.state.seen, evidence.lineage.seen), stored.revision);
@@ -403,7 +399,10 @@ public final class MasterTerm implements Term {
             throw e;
         }
         headStart.merged(merge.report.outdated);
-        if (takeover != null) {
+        if (takeover != null && context.observes) {
+            delays.onLoaded(takeover.observed(evidence, merge.report, late));
+            takeover = null;
+        } else if (takeover != null) {
             delays.countAvoided(takeover.merged(
                     evidence, merge.report, served.avoidedRepeats(), headStart.wasLate() || delays.wasLate()));
             takeover = null;
@@ -418,7 +417,7 @@ public final class MasterTerm implements Term {
         // messages must not take that for progress.
         List<Version> ancestors = lowered || merge.mayLackOwnVersion()
                 ? Collections.emptyList()
-                : evidence.ancestors(latest, merge.includesStored());
+                : evidence.ancestors(latest, merge.report.includesStored);
         publisher = new Publisher(
                 context,
                 tidemark,
@@ -427,7 +426,7 @@ public final class MasterTerm implements Term {
                 Math.max(sequence, claim.sequence),
                 new LineageWriter(context, claim, evidence, branch, ancestors),
                 delays::toPublish,
-                evidence.log == Decision.Log.OTHER && !context.hasOffsets());
+                evidence.log == Evidence.Log.OTHER && !context.hasOffsets());
         watch(stored.revision);
         status.token = claim.token;
         status.cause = "";
@@ -488,7 +487,7 @@ public final class MasterTerm implements Term {
         // A new master keeps delaying requests while it waits for a dead holder's claim to expire.
         if (status.state != Status.State.LOADING || context.nanos() - startedNanos >= 2 * Status.DETACHED_NANOS) {
             status.state = Status.State.FENCED;
-            if (evidence.log == Decision.Log.OTHER && !claimant.awaitsSilentHolder()) {
+            if (evidence.log == Evidence.Log.OTHER && !claimant.awaitsSilentHolder()) {
                 context.notices.raise(
                         Notice.NAME_CLASH, "address=" + context.broker.address() + " otherAddress=" + claim.owner);
                 context.mark.setMerged();

@@ -1,12 +1,15 @@
 package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.Difference;
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.Fact;
+import io.tidemark.broker.sync.decision.Facts;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.term.Context;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what a {@link Merge} could not do as expected, and raises the notices for it. Not thread-safe. */
+/** Counts the results of a {@link Merge}, and raises the notices for those that an operator must learn of. Not thread-safe. */
 public final class MergeReport {
     /** The number of positions that may move back without a notice, unless they are most of the table. */
     private static final int REWOUND_MAX = 100;
@@ -26,20 +29,92 @@ public final class MergeReport {
     @Nullable
     Notice objection;
 
+    /** Whether the merged table has each of Tidemark's offsets or a later one, so that it descends from them. */
+    public boolean includesStored = true;
+
+    /** The messages that an observer's consumers get again, and those of them in positions that had not moved before the merge. */
+    long observed;
+
+    long observedUnmoved;
+    private final Evidence evidence;
+
+    MergeReport(Evidence evidence) {
+        this.evidence = evidence;
+    }
+
+    /**
+     * @param before the broker's offset when it became master
+     * @param stored Tidemark's offset, but at most the end of a short log's queue
+     * @param hasLater whether the broker's offset is at or after Tidemark's, if no reset lies between them
+     */
+    void add(Decision decision, @Nullable Long before, @Nullable Long own, long stored, boolean hasLater) {
+        Difference difference = decision.difference;
+        boolean isProven = difference.isLater() && !decision.facts.has(Fact.UNPROVEN);
+        outdated += isProven || (difference.isLater() && decision.facts.has(Fact.MOVED)) ? 1 : 0;
+        countRewind(decision, own);
+        if (!decision.isTaken()) {
+            includesStored &= hasLater && difference != Difference.DOUBT && difference != Difference.RESET;
+            declined += !isProven && isDeclined(decision, before, stored) ? 1 : 0;
+        }
+    }
+
+    /** Whether an operator must learn that the broker keeps its own offset. */
+    private boolean isDeclined(Decision decision, @Nullable Long own, long stored) {
+        if (evidence.log == Evidence.Log.UNCLAIMED) {
+            return own == null;
+        }
+        if (stored == (own == null ? 0 : own)) {
+            return false;
+        }
+        boolean isBehind = own == null || own < stored;
+        if (evidence.log == Evidence.Log.SHORT) {
+            return isBehind || decision.difference == Difference.DOUBT;
+        }
+        boolean mayBeLater = isBehind && (decision.facts.has(Fact.UNSEEN) || !evidence.isTrusted());
+        return decision.difference == Difference.DOUBT && (mayBeLater || !decision.facts.has(Fact.UP_TO_DATE));
+    }
+
+    /** A row that Tidemark lacks may predate a delete, unless the table began empty. */
+    void addAbsent(Decision decision) {
+        includesStored &= decision.isTaken() || decision.difference == Difference.AHEAD || decision.facts.has(Fact.BLANK);
+    }
+
+    void addReset(Decision decision, @Nullable Long own) {
+        Facts facts = decision.facts;
+        countRewind(decision, own);
+        if (!decision.isTaken()) {
+            boolean followed = facts.has(Fact.SERVED) || facts.has(Fact.SAME_STAMP) || evidence.own.seen >= evidence.lineage.seen;
+            includesStored &= followed;
+            // Without a claim, Tidemark has not recorded whether any master saw the reset.
+            boolean mayBeLost = evidence.claim.mark == 0 || facts.has(Fact.RETRY) || !followed;
+            droppedChanges += mayBeLost && !facts.has(Fact.UNSEEN) ? 1 : 0;
+        }
+    }
+
+    void addObserved(Decision decision, long repeats) {
+        observed += repeats;
+        observedUnmoved += decision.facts.has(Fact.MOVED) ? 0 : repeats;
+    }
+
+    private void countRewind(Decision decision, @Nullable Long own) {
+        Long taken = decision.offset();
+        rewound += taken != null && own != null && own > taken ? 1 : 0;
+    }
+
     /** @param hasTakenState whether the table has an earlier state, so that a short log alone does no harm */
-    void raise(Context context, Evidence evidence, int storedPositions, boolean hasTakenState) {
+    void raise(Context context, int storedPositions, boolean hasTakenState) {
         String positions = " positions=" + storedPositions;
         // A broker with another log and no offsets does not write, so the changes stay in Tidemark.
-        if (droppedChanges > 0 && (evidence.log != Decision.Log.OTHER || context.hasOffsets())) {
+        if (droppedChanges > 0 && (evidence.log != Evidence.Log.OTHER || context.hasOffsets())) {
             context.notices.raise(Notice.DROPPED_CHANGES, "changes=" + droppedChanges);
         }
         if (rewound > REWOUND_MAX || (rewound > 1 && 2 * rewound > storedPositions)) {
             context.notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);
         }
-        boolean wrongLog = evidence.log == Decision.Log.OTHER || (evidence.log == Decision.Log.SHORT && !hasTakenState);
+        boolean wrongLog = evidence.log == Evidence.Log.OTHER || (evidence.log == Evidence.Log.SHORT && !hasTakenState);
         boolean keepsOwn = declined > 0 || (wrongLog && storedPositions > 0);
         declined += unproven;
-        if (!context.observes && (keepsOwn || unproven > 0)) {
+        if (!evidence.facts.has(Fact.OBSERVER) && (keepsOwn || unproven > 0)) {
             objection = keepsOwn ? evidence.objection() : Notice.SHORT_LOG;
             context.notices.raise(
                     objection, "declined=" + declined + positions + " address=" + context.broker.address());

@@ -1,8 +1,12 @@
 package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Comparison;
+import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.Descent;
 import io.tidemark.broker.sync.decision.Difference;
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.Fact;
+import io.tidemark.broker.sync.decision.Facts;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
@@ -33,11 +37,12 @@ public final class Preload {
     /** Changes the table, which must be on its master's branch, and the origin with it. Returns the number of offsets taken. */
     public int run(StoredState state) {
         Comparison comparison = new Comparison(evidence, origin.witness);
-        state.compare(comparison, origin.table, this::take, this::delete);
+        Descent descent = state.compare(comparison, origin.table, (row, queueId, facts) ->
+ facts.offset == null ? delete(row, facts) : take(row, queueId, facts.provenTo(evidence.provenOffset(row, queueId, facts.offset, 0))));
         origin.heldAhead.clear();
         state.rows.values().stream().filter(Rows::hasHeld).forEach(row -> noteHeld(comparison, row));
         if (evidence.isTrusted()) {
-            origin.state = comparison.relatedState(origin.state.store);
+            origin.state = descent.relatedState();
             origin.hasTakenState = true;
             context.mark.adopt(origin.state);
         }
@@ -48,7 +53,7 @@ public final class Preload {
         for (int i = 0; i < row.size(); i++) {
             int queueId = row.queueId(i);
             Long own = origin.table.get(row.key(), queueId);
-            if (row.held(i) && comparison.compare(row.key(), queueId, own, row.offset(i), true) == Difference.BEHIND) {
+            if (row.held(i) && Decision.of(comparison.facts(row.key(), queueId, own, row.offset(i), true)).difference == Difference.BEHIND) {
                 origin.heldAhead
                         .computeIfAbsent(row.key(), name -> new TreeMap<>())
                         .put(
@@ -59,27 +64,27 @@ public final class Preload {
         }
     }
 
-    private boolean take(String row, int queueId, long offset) {
+    private Decision take(String row, int queueId, Facts facts) {
         boolean isMoved = context.touched.has(row, queueId)
                 || !Objects.equals(origin.table.get(row, queueId), context.ownOffset(row, queueId));
-        if (isMoved || evidence.provenOffset(row, queueId, offset, 0) == null) {
-            return false;
+        Decision decision = Decision.of(facts.with(Fact.MOVED, isMoved));
+        Long offset = decision.offset();
+        if (offset != null) {
+            served.take(row, queueId, offset);
+            origin.table.set(row, queueId, offset);
+            taken++;
         }
-        served.take(row, queueId, offset);
-        origin.table.set(row, queueId, offset);
-        taken++;
-        return true;
+        return decision;
     }
 
-    private boolean delete(String row) {
-        if (context.touched.hasAnyOf(row)
-                || !origin.table
-                        .row(row)
-                        .equals(Rows.valid(context.offsets.rows().get(row)))) {
-            return false;
+    private Decision delete(String row, Facts facts) {
+        boolean isMoved = context.touched.hasAnyOf(row)
+                || !origin.table.row(row).equals(Rows.valid(context.offsets.rows().get(row)));
+        Decision decision = Decision.of(facts.with(Fact.MOVED, isMoved));
+        if (decision.isTaken()) {
+            context.offsets.remove(row);
+            origin.table.put(row, new TreeMap<>());
         }
-        context.offsets.remove(row);
-        origin.table.put(row, new TreeMap<>());
-        return true;
+        return decision;
     }
 }

@@ -1,11 +1,14 @@
 package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.Fact;
+import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +54,7 @@ final class Takeover {
             text = "served consumers before it had loaded Tidemark's newest offsets";
         } else {
             outcome = "protected";
-            text = evidence.isUpToDate() && consumed == 0
+            text = evidence.facts.has(Fact.UP_TO_DATE) && consumed == 0
                     ? "its own offsets were at least as new as Tidemark's"
                     : "resumed from Tidemark's offsets";
         }
@@ -66,10 +69,32 @@ final class Takeover {
     }
 
     /**
+     * Returns what records an observer's first merge, once it gets the delay offsets that the broker has loaded.
+     *
+     * @param late whether the full mode would have stopped waiting for Tidemark by now
+     */
+    Consumer<@Nullable DelayOffsets> observed(Evidence evidence, MergeReport merge, boolean late) {
+        String facts = facts(evidence);
+        String event = facts.isEmpty() ? "" : facts + "avoided=0 outcome=observed ";
+        long consumed = late ? merge.observedUnmoved : merge.observed;
+        DelayOffsets delays = late ? DelayOffsets.NONE : evidence.delaysToTake();
+        return loaded -> {
+            long delayed = loaded == null ? 0 : delays.leadOver(loaded);
+            context.notices.record(
+                    "observed",
+                    evidence.log == Evidence.Log.SAME && !evidence.isTrusted()
+                            ? "cannot tell what tidemarkMode=full would have saved, because the broker's offsets were replaced since it last"
+                                    + " saved them with the plug-in (" + event + evidence + ")"
+                            : "tidemarkMode=full would have saved " + (consumed + delayed) + " repeated messages (" + event
+                                    + "consumed=" + consumed + " delayed=" + delayed + " " + evidence + ")");
+        };
+    }
+
+    /**
      * Returns the event and its addresses, followed by a blank. Returns "" for the broker's first master, and for a master that
      * only begins a new term.
      */
-    String facts(Evidence evidence) {
+    private String facts(Evidence evidence) {
         String address = context.broker.address();
         boolean wasMaster = context.hasAttached.getAndSet(true);
         if (previous == null || previous.token == 0 || (wasMaster && previous.owner.equals(address))) {

@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync.progress;
 
-import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.Cursors;
 import io.tidemark.broker.sync.lineage.Lineage;
@@ -50,7 +49,7 @@ public final class MasterCursors {
     }
 
     private static boolean proves(Evidence evidence) {
-        return evidence.log == Decision.Log.SAME && evidence.isTrusted();
+        return evidence.log == Evidence.Log.SAME && evidence.isTrusted();
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync.publish;
 
-import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Lineage;
@@ -59,12 +58,11 @@ public final class LineageWriter {
         this.ancestors = ancestors;
         this.writtenDeletion = inheritedDeletion;
         this.durable = claim.lineage;
-        this.ownsAll = evidence.log == Decision.Log.SAME;
+        this.ownsAll = evidence.log == Evidence.Log.SAME;
         this.stamps = evidence.lineage.stamps;
-        Decision action = context.observes ? Decision.KEEP : evidence.decision;
-        this.versions = action == Decision.LOAD ? evidence.lineage.versions : Collections.emptyList();
+        this.versions = evidence.onLower().isTaken() ? evidence.lineage.versions : Collections.emptyList();
         // A table of unknown history may have seen a topic's deletion.
-        List<Checkpoint> proven = action == Decision.KEEP ? Collections.emptyList() : evidence.lineage.checkpoints;
+        List<Checkpoint> proven = evidence.onMissing().isTaken() ? evidence.lineage.checkpoints : Collections.emptyList();
         older.addAll(proven.subList(Math.max(0, proven.size() - OLDER_CHECKPOINTS), proven.size()));
     }
 

@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Invariant {
     PROVEN_LOG(1, "no offset is taken from another log"),
-    RECORDED_RESET(2, "an offset is lowered, or a row deleted, only if Tidemark's copy is known to be later"),
-    PASSIVE_OBSERVER(3, "an observer changes no offset"),
-    SAFE_LOG(4, "an offset is published only with a checkpoint that covers it"),
-    MERGE_FIRST(5, "a master publishes only after a merge");
+    PASSIVE_OBSERVER(2, "an observer changes no offset"),
+    SAFE_LOG(3, "an offset is published only with a checkpoint that covers it"),
+    MERGE_FIRST(4, "a master publishes only after a merge");
 
     private final int number;
     private final String rule;

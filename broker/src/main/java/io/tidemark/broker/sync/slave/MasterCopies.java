@@ -1,7 +1,10 @@
 package io.tidemark.broker.sync.slave;
 
 import io.tidemark.broker.sync.decision.Comparison;
+import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.Descent;
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.TableState;
@@ -145,11 +148,14 @@ final class MasterCopies {
             if (!evidence.isComplete()) {
                 return;
             }
-            Comparison comparison = new Comparison(evidence, standby.witness);
-            state.compare(comparison, TableCopy.of(context.offsets), (row, queueId, offset) -> false, row -> false);
+            // A slave changes no offset, just like an observer.
+            Descent descent = state.compare(
+                    new Comparison(evidence, standby.witness),
+                    TableCopy.of(context.offsets),
+                    (row, queueId, facts) -> Decision.of(facts.with(Fact.OBSERVER, true)));
             check();
             if (mayRelate()
-                    && context.mark.replace(evidence.own, comparison.relatedState(evidence.own.store))
+                    && context.mark.replace(evidence.own, descent.relatedState())
                     && !evidence.isTrusted()) {
                 unconfirmedNanos = null;
                 vouch();

@@ -3,6 +3,8 @@ package io.tidemark.broker.sync.slave;
 import io.tidemark.broker.sync.decision.Comparison;
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.Fact;
+import io.tidemark.broker.sync.decision.Facts;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
@@ -139,13 +141,9 @@ final class SlaveQueries {
         Long taken = null;
         synchronized (standby) {
             // A slave cannot release a reset, so the next master would repeat whatever a consumer replays here.
-            if (stored != null
-                    && evidence.log != Decision.Log.UNCLAIMED
-                    && (own == null || !isHeld)
-                    && new Comparison(evidence, standby.witness)
-                            .compare(query.row, query.queueId, own, stored, false)
-                            .isTaken()) {
-                taken = evidence.provenOffset(query.row, query.queueId, stored, Long.MAX_VALUE);
+            if (stored != null && evidence.log != Evidence.Log.UNCLAIMED && (own == null || !isHeld)) {
+                Facts facts = new Comparison(evidence, standby.witness).facts(query.row, query.queueId, own, stored, false);
+                taken = Decision.of(facts.provenTo(evidence.provenOffset(query.row, query.queueId, stored, Long.MAX_VALUE))).offset();
             }
             if (isHeld && Objects.equals(stored, taken == null ? own : taken)) {
                 standby.witness.servedReset(query.row, query.queueId, evidence.lineage);
@@ -168,8 +166,8 @@ final class SlaveQueries {
         Long stored = Rows.offset(row, query.queueId);
         if (stored == null
                 || Rows.isHeld(row, query.queueId)
-                || evidence.log == Decision.Log.UNCLAIMED
-                || (evidence.isUpToDate() && evidence.isComplete())) {
+                || evidence.log == Evidence.Log.UNCLAIMED
+                || (evidence.facts.has(Fact.UP_TO_DATE) && evidence.isComplete())) {
             return;
         }
         long repeated =

@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync.slave;
 
-import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.forecast.Rehearsal;
@@ -250,13 +249,13 @@ public final class SlaveTerm implements Term {
         Evidence evidence = context.evidence(current);
         commits.keySet().removeIf(row -> !queries.mayPassOn(row, evidence.lineage));
         StoredState proven = standby.state();
-        if (evidence.log == Decision.Log.SHORT
+        if (evidence.log == Evidence.Log.SHORT
                 && proven != null
                 && proven.lineage.latest().branch == evidence.lineage.latest().branch) {
             // This slave lags behind the same master. Its offsets mean the same there, unless the topic was created
             // again.
             commits.keySet().removeIf(row -> !proven.lineage.stamps.agree(evidence.lineage.stamps, Stamps.bucket(row)));
-        } else if (evidence.log != Decision.Log.SAME || evidence.isOfOtherCluster()) {
+        } else if (evidence.log != Evidence.Log.SAME || evidence.isOfOtherCluster()) {
             commits.clear();
             failWaiters("this broker is a slave, and Tidemark has no offsets that refer to its log");
         }

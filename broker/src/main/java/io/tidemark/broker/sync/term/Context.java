@@ -139,7 +139,7 @@ public final class Context {
      * @param cut the end of the log at that time
      */
     public Evidence evidence(Claim claim, TableState own, long cut) {
-        return new Evidence(broker, store, claim, own, mark.read().merged, cut);
+        return new Evidence(broker, store, claim, own, mark.read().merged, cut, observes ? Mode.OBSERVE : Mode.FULL);
     }
 
     /** Compares the current table and log with a claim's lineage. */

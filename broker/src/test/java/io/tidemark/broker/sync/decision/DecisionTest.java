@@ -2,110 +2,92 @@ package io.tidemark.broker.sync.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks the pure functions on every input. In each table, the first line that matches gives the result, and * matches all. */
+/** Checks the decision on every input: against the design page's table, and against the promises. */
 class DecisionTest {
-    private static final String DECISIONS = """
-            log       table             resets   merged result
-            UNCLAIMED *                 *        false  FILL
-            UNCLAIMED *                 *        true   KEEP
-            OTHER     *                 *        *      KEEP
-            SHORT     LOST              *        *      FILL
-            SHORT     *                 *        *      KEEP
-            SAME      REPLACED          *        *      KEEP
-            SAME      LACKS_POP_RECORDS *        *      KEEP
-            SAME      *                 SAME     *      HIGHER
-            SAME      OLDER             INCLUDED *      LOAD
-            SAME      *                 INCLUDED *      HIGHER
-            SAME      LOST              UNKNOWN  *      FILL
-            SAME      *                 UNKNOWN  *      KEEP
-            """;
 
-    private static final String WITNESSED = """
-            log  proven seen     resets result
-            *    *      NOTHING  *      proven
-            SAME LOAD   *        *      LOAD
-            SAME *      PROGRESS *      HIGHER
-            SAME *      RESET    SAME   HIGHER
-            SAME *      RESET    *      LOAD
-            *    *      *        *      proven
-            """;
+    private static final Path PAGE = Path.of("../docs/internals/broker-plugin.md");
+    private static final long OFFSET = 7;
 
-    private static final String CHANGES = """
-            log       table    resets  result
-            OTHER     *        *       false
-            UNCLAIMED REPLACED *       true
-            *         REPLACED *       false
-            *         DIVERGED UNKNOWN false
-            *         *        *       true
-            """;
+    /** A line of the page's table. */
+    private record Line(String rule, int required, int excluded, String result) {
+        boolean appliesTo(int facts) {
+            return (facts & required) == required && (facts & excluded) == 0;
+        }
+    }
 
-    private static final String DIFFERENCES = """
-            stored   decision onlyProgress result
-            equal    *        *            NONE
-            only     KEEP     *            DOUBT
-            only     *        *            BEHIND
-            higher   LOAD     *            BEHIND
-            higher   HIGHER   *            BEHIND
-            higher   *        *            DOUBT
-            lower    LOAD     *            RESET
-            lower    *        true         AHEAD
-            lower    *        false        DOUBT
-            """;
+    private static List<Line> documented() throws IOException {
+        return Files.readAllLines(PAGE).stream()
+                .dropWhile(line -> !line.startsWith("| rule | if | unless |"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("|"))
+                .map(line -> line.replace("`", "").split(" *\\| *", -1))
+                .map(cells -> new Line(cells[1], bits(cells[2]), bits(cells[3]), cells[4]))
+                .toList();
+    }
 
-    private static String lookUp(String table, Object... inputs) {
-        return table.lines()
-                .skip(1)
-                .map(line -> line.split(" +"))
-                .filter(cells -> IntStream.range(0, inputs.length)
-                        .allMatch(i -> cells[i].equals("*") || cells[i].equals(inputs[i].toString())))
-                .findFirst()
-                .orElseThrow()[inputs.length];
+    private static int bits(String facts) {
+        return Rule.all(Stream.of(facts.split(", ", -1)).filter(name -> !name.isEmpty()).map(Fact::valueOf).toArray(Fact[]::new));
+    }
+
+    @Test
+    void thePageListsEveryRuleInOrder() throws IOException {
+        assertThat(documented()).extracting(Line::rule).containsExactly(Stream.of(Rule.values()).map(Rule::name).toArray(String[]::new));
     }
 
     @ParameterizedTest
     @EnumSource
-    void everyInputHasTheListedDecision(Decision.Log log) {
-        for (Decision.Table table : Decision.Table.values()) {
-            for (Decision.Resets resets : Decision.Resets.values()) {
-                assertThat(Decision.acceptsChanges(log, table, resets))
-                        .as("%s %s", table, resets)
-                        .hasToString(lookUp(CHANGES, log, table, resets));
-                assertDecisions(log, table, resets, false);
-                assertDecisions(log, table, resets, true);
+    void thePageDefinesEveryFact(Fact fact) throws IOException {
+        assertThat(Files.readString(PAGE)).contains("\n| `" + fact + "` | ");
+    }
+
+    /** The 67 million inputs take about a second, because the loop allocates nothing. */
+    @Test
+    void everyInputMeetsTheRuleThatThePageGives() throws IOException {
+        Line[] lines = documented().toArray(Line[]::new);
+        for (int facts = 0; facts < 1 << Fact.values().length; facts++) {
+            int first = 0;
+            while (!lines[first].appliesTo(facts)) {
+                first++;
+            }
+            if (Rule.first(facts).ordinal() != first) {
+                assertThat(Rule.first(facts)).as("facts %s", Integer.toBinaryString(facts)).hasToString(lines[first].rule);
             }
         }
     }
 
-    private static void assertDecisions(
-            Decision.Log log, Decision.Table table, Decision.Resets resets, boolean merged) {
-        String proven = lookUp(DECISIONS, log, table, resets, merged);
-        for (Decision.Seen seen : Decision.Seen.values()) {
-            assertThat(Decision.of(log, table, resets, merged, seen))
-                    .as("%s %s merged=%s %s", table, resets, merged, seen)
-                    .hasToString(lookUp(WITNESSED, log, proven, seen, resets).replace("proven", proven));
+    @Test
+    void eachRuleHasTheResultThatThePageGives() throws IOException {
+        for (Line line : documented()) {
+            Decision decision = IntStream.of(0, Fact.ACCEPTED.bit, Rule.all(Fact.ACCEPTED, Fact.UNPROVEN))
+                    .mapToObj(others -> Decision.of(new Facts(line.required | others, OFFSET)))
+                    .filter(reached -> reached.rule.name().equals(line.rule))
+                    .findFirst()
+                    .orElseThrow();
+
+            assertThat(decision.offset()).as(line.rule).isEqualTo(line.result.startsWith("take") ? (Long) OFFSET : null);
+            assertThat(decision.rule.difference == Difference.AHEAD).as(line.rule).isEqualTo(line.result.equals("keep, ahead"));
         }
     }
 
     @ParameterizedTest
-    @CsvSource({",, equal", "5, 5, equal", ", 0, only", "5, 6, higher", "5, 4, lower", "0,, lower"})
-    void everyPairOfOffsetsHasTheListedDifference(@Nullable Long own, @Nullable Long stored, String relation) {
-        for (Decision decision : Decision.values()) {
-            for (boolean onlyProgress : List.of(false, true)) {
-                Difference difference = Difference.of(decision, onlyProgress, own, stored);
+    @EnumSource(names = {"MOVED", "UNPROVEN", "OBSERVER"})
+    void aVetoKeepsTheOffsetAndStillTellsWhichIsLater(Fact veto) {
+        Facts behind = new Facts(Rule.all(Fact.SAME_LOG, Fact.USABLE, Fact.RESETS_INCLUDED), null).withOffsets(1L, OFFSET);
 
-                assertThat(difference)
-                        .as("%s onlyProgress=%s", decision, onlyProgress)
-                        .hasToString(lookUp(DIFFERENCES, relation, decision, onlyProgress));
-                assertThat(difference.isTaken())
-                        .isEqualTo(stored == null ? difference == Difference.RESET : decision.takes(own, stored));
-            }
-        }
+        Decision vetoed = Decision.of(behind.with(veto, true));
+
+        assertThat(Decision.of(behind).offset()).isEqualTo(OFFSET);
+        assertThat(vetoed.offset()).isNull();
+        assertThat(vetoed.difference).isEqualTo(Difference.BEHIND);
     }
 }
