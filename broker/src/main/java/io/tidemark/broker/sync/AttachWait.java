@@ -1,8 +1,6 @@
 package io.tidemark.broker.sync;
 
 import io.tidemark.broker.sync.lineage.OwnProgress;
-import io.tidemark.broker.sync.lineage.TableState;
-import io.tidemark.broker.sync.master.MasterTerm;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Status;
@@ -10,7 +8,6 @@ import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Term;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides until when requests and the broker's own services wait for Tidemark's offsets. The wait has a bound in every role, except for
@@ -23,6 +20,7 @@ final class AttachWait {
     final Gate gate;
     private final Context context;
     private final boolean strict;
+    private Role role = Role.STARTING;
     private boolean over;
     private long roleNanos;
     private long checkedNanos;
@@ -33,7 +31,7 @@ final class AttachWait {
     AttachWait(Context context, boolean strict) {
         this.context = context;
         this.strict = strict;
-        this.over = context.observes;
+        this.over = !context.control.changesOffsets();
         this.roleNanos = context.nanos();
         this.checkedNanos = roleNanos;
         this.gate = new Gate(context.attachTimeoutNanos, gateMode(roleNanos));
@@ -44,8 +42,9 @@ final class AttachWait {
         return over;
     }
 
-    void restart(Role role) {
-        over = role.equals(Role.SLAVE) || context.observes;
+    void restart(Role next) {
+        role = next;
+        over = role.equals(Role.SLAVE) || !context.control.changesOffsets();
         if (role.equals(Role.SLAVE)) {
             context.delivery.stopped();
         }
@@ -57,23 +56,26 @@ final class AttachWait {
     }
 
     /** Ends the waits that need not or cannot go on. */
-    void check(@Nullable Term term, boolean hasFailed, long nanos) {
+    void check(Term term, boolean hasFailed, long nanos) {
         if (nanos - checkedNanos >= PAUSE_NANOS && !graceNanos.isPresent()) {
             long leftNanos = context.attachTimeoutNanos - (checkedNanos - roleNanos);
             graceNanos = OptionalLong.of(nanos + Math.min(PAUSE_NANOS, leftNanos));
         }
         checkedNanos = nanos;
-        MasterTerm master = term instanceof MasterTerm ? (MasterTerm) term : null;
-        if (master != null && !over) {
-            checkMaster(master, hasFailed, nanos);
-        } else if (term == null && gate.hasDelayedFor(context.attachTimeoutNanos, nanos)) {
-            serveWithoutRole();
+        if (role.isMaster() && term.status.state == Status.State.ATTACHED) {
+            over = true;
+        } else if (role.isMaster() && (hasFailed || isOverdue(nanos - roleNanos, nanos))) {
+            timeOut(term);
+        } else if (role.equals(Role.STARTING) && gate.hasDelayedFor(context.attachTimeoutNanos, nanos)) {
+            // The broker accepts requests although the plug-in cannot tell its role.
+            timeOut(term);
+            context.notices.raise(Notice.NO_ROLE, "address=" + context.broker.address());
         }
         gate.update(gateMode(nanos), nanos);
         long heldNanos = context.delivery.poll(nanos);
-        OwnProgress taken = master == null ? OwnProgress.NONE : master.taken();
+        OwnProgress taken = term.taken();
         context.services.advance(taken.cursors);
-        if (isOverdue(heldNanos, nanos) || (master != null && over)) {
+        if (isOverdue(heldNanos, nanos) || (role.isMaster() && over)) {
             context.delivery.release(taken.delays);
         }
     }
@@ -82,27 +84,11 @@ final class AttachWait {
         return waitedNanos >= context.attachTimeoutNanos && nanos - graceNanos.orElse(nanos) >= 0;
     }
 
-    private void checkMaster(MasterTerm master, boolean hasFailed, long nanos) {
-        if (master.status().state == Status.State.ATTACHED) {
-            over = true;
-        } else if (!strict && (hasFailed || isOverdue(nanos - roleNanos, nanos))) {
-            over = true;
-            master.advanceMark();
-            if (!master.awaitsOnlyClaim()) {
-                String served = master.hasPreloaded() ? "an earlier state of them" : "the broker's own offsets";
-                context.logger.warn("offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving "
-                        + served + " meanwhile. " + master.status().cause);
-            }
-        }
-    }
-
-    /** Bounds the wait of a broker that accepts requests although the plug-in cannot tell its role. */
-    private void serveWithoutRole() {
+    private void timeOut(Term term) {
         if (!over && !strict) {
             over = true;
-            context.mark.set(TableState.CHANGED_ON_SLAVE);
+            term.timedOut();
         }
-        context.notices.raise(Notice.NO_ROLE, "address=" + context.broker.address());
     }
 
     private Gate.Mode gateMode(long nanos) {

@@ -1,16 +1,13 @@
 package io.tidemark.broker.sync;
 
-import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.journal.StandbyJournal;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
-import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.StoreRecord;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.master.MasterTerm;
-import io.tidemark.broker.sync.master.Prefetch;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.Mode;
@@ -35,7 +32,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,14 +53,12 @@ public final class Replicator {
     private final Context context;
     private final AttachWait attachWait;
     private final Gate gate;
-    private final boolean strict;
-    private final EarlyNotices earlyNotices;
+    private final Mode mode;
     private final StandbyJournal journal;
     /** Terms that have been replaced and must still be finished. */
     private final Queue<Term> ended = new ConcurrentLinkedQueue<>();
 
-    /** The term for {@link #role}, or null if that role needs none. */
-    private volatile @Nullable Term term;
+    private volatile Term term;
 
     /** Whether the broker has locked its store and has had a role. */
     private volatile boolean started;
@@ -72,8 +67,6 @@ public final class Replicator {
     /** A new mark follows each save, so that a slave can tell a master's running table from one that was loaded without the plug-in. */
     private volatile boolean justSaved;
 
-    /** Accessed only by the thread that calls {@link #follow}. */
-    private boolean prefetched;
     /** Whether the last {@link #tick}, or the last {@link #step}, ended with an internal error. */
     private volatile boolean tickFailed;
 
@@ -81,12 +74,6 @@ public final class Replicator {
 
     // The following fields are guarded by this replicator.
     private Role role = Role.STARTING;
-
-    /** The standby that the next term starts from. It outlasts the moments between two roles. */
-    private @Nullable Standby standby;
-
-    /** The lineage of the last standby state. */
-    private Lineage followed = Lineage.EMPTY;
 
     private long markedNanos;
 
@@ -103,13 +90,12 @@ public final class Replicator {
             Environment environment,
             PluginLog logger) {
         this.context = new Context(broker, connections, attachTimeoutMillis, mode, environment, logger);
-        this.strict = mode == Mode.STRICT;
-        this.attachWait = new AttachWait(context, strict);
+        this.mode = mode;
+        this.attachWait = new AttachWait(context, isStrict());
         this.gate = attachWait.gate;
         this.reportedNanos = context.nanos();
-        this.earlyNotices = new EarlyNotices(context);
         this.journal = new StandbyJournal(context);
-        this.standby = journal.restore();
+        this.term = new StartingTerm(context, journal.restore(), true);
     }
 
     /**
@@ -123,49 +109,30 @@ public final class Replicator {
 
     /** Like {@link #delay}, for a query of one position. A slave also delays the query while it asks Tidemark. */
     public boolean delayQuery(String row, int queueId, DelayedRequest request) {
-        Term current = term;
-        if (current instanceof SlaveTerm
-                && RowNames.isReplicated(row)
-                && RowNames.isStorable(row)
-                && !hasFailed()
-                && !context.observes) {
-            return gate.delayFor(done -> ((SlaveTerm) current).lookUp(row, queueId, done), request, context.nanos());
-        }
-        if (current instanceof MasterTerm
-                && !context.observes
-                && !stopped
-                && !hasFailed()
-                && context.mark.isReplaced()) {
-            // The next tick closes the gate for a new merge, and its opening releases the query.
-            return gate.delayFor(done -> true, request, context.nanos());
-        }
-        return delay(request);
+        Predicate<Runnable> work = observes() || hasFailed() ? null : term.workBefore(row, queueId);
+        return work == null ? delay(request) : gate.delayFor(work, request, context.nanos());
     }
 
     /** Returns the offset that a query gets in place of the one in the broker's table, or null. */
     public @Nullable Long offsetToServe(String row, int queueId) {
-        Term current = term;
-        if (current instanceof MasterTerm && !context.observes) {
-            ((MasterTerm) current).serving();
+        if (observes()) {
+            return null;
         }
-        return current == null || context.observes ? null : current.served().get(row, queueId);
+        Term current = term;
+        current.serving();
+        return current.served.get(row, queueId);
     }
 
     /** Prepares a row for a POP request, which reads its offsets from the broker's table. */
     public void beforePop(String row) {
-        Term current = term;
-        if (current instanceof MasterTerm && !context.observes) {
-            ((MasterTerm) current).serving();
-            current.served().commit(row);
+        if (!observes()) {
+            term.beforePop(row);
         }
     }
 
     /** Must be called before a request commits or resets an offset. */
     public void beforeChange(String row) {
-        Term current = term;
-        if (current != null) {
-            current.beforeChange(row);
-        }
+        term.beforeChange(row);
     }
 
     /**
@@ -174,13 +141,7 @@ public final class Replicator {
      * @param listener null for a oneway commit
      */
     public void committed(String row, int queueId, @Nullable CommitListener listener) {
-        Term current = term;
-        if (current != null) {
-            current.served().remove(row, queueId);
-        }
-        if (current instanceof SlaveTerm) {
-            ((SlaveTerm) current).committed(row, queueId);
-        }
+        term.committed(row, queueId);
         context.touched.add(row, queueId);
         if (listener != null && !RowNames.isStorable(row)) {
             listener.notStorable();
@@ -188,7 +149,7 @@ public final class Replicator {
         }
         Status.State state = state();
         // The consumers of an observing slave have started from its old copy, so their commits could undo a reset.
-        boolean unconfirmed = context.observes && state == Status.State.SLAVE;
+        boolean unconfirmed = observes() && state == Status.State.SLAVE;
         if (state != Status.State.DETACHED && state != Status.State.FENCED && !unconfirmed) {
             context.commits.add(row, queueId, listener, context.nanos());
         } else if (listener != null) {
@@ -198,46 +159,32 @@ public final class Replicator {
 
     /** Reports that a request has reset a row, or has moved one of its offsets back on purpose. */
     public void reset(String row) {
-        Term current = term;
         context.touched.addRow(row);
-        if (current instanceof MasterTerm) {
-            current.served().removeRow(row);
-        }
+        term.reset(row);
         context.retained.supersede(row::equals);
         movedBack(row);
     }
 
     /** Reports that a commit has lowered an offset, as it does when a consumer carries out a reset. */
     public void movedBack(String row) {
-        renewStamps(Stamps.bucketsOf(Collections.singleton(row)));
+        term.renewStamps(Stamps.bucketsOf(Collections.singleton(row)));
     }
 
     /** Reports that a request has deleted a topic, and its rows if it had any. Waits for the disk. */
     public void deletedTopic(String topic) {
-        if (!(term instanceof SlaveTerm)) {
-            context.deletedTopics.add(topic);
-        }
+        term.deletedTopic(topic);
         context.store.recordTopicDeleted(context.log.writtenEnd());
         context.retained.supersede(row -> RowNames.topic(row).equals(topic));
         // Another broker may have rows of the topic that this one lacks, and their offsets would skip a new topic's
         // messages.
-        renewStamps(bucket -> true);
+        term.renewStamps(bucket -> true);
     }
 
     /** Reports that a request has deleted a group's offsets, which were in these rows. */
     public void deletedGroup(String group, Collection<String> rows) {
         List<String> retained =
                 context.retained.supersede(row -> RowNames.group(row).equals(group));
-        renewStamps(Stamps.bucketsOf(rows).or(Stamps.bucketsOf(retained)));
-    }
-
-    private void renewStamps(IntPredicate buckets) {
-        Term current = term;
-        if (current instanceof MasterTerm) {
-            ((MasterTerm) current).renewStamps(buckets);
-        } else {
-            context.mark.renewOnSlave(buckets);
-        }
+        term.renewStamps(Stamps.bucketsOf(rows).or(Stamps.bucketsOf(retained)));
     }
 
     public AdminChanges adminChanges() {
@@ -249,11 +196,11 @@ public final class Replicator {
     }
 
     public boolean isStrict() {
-        return strict;
+        return mode == Mode.STRICT;
     }
 
     public boolean observes() {
-        return context.observes;
+        return mode == Mode.OBSERVE;
     }
 
     /** Whether one of the plug-in's threads has an internal error at the moment. */
@@ -280,14 +227,14 @@ public final class Replicator {
     }
 
     private Map<String, String> loggedFields() {
-        Map<String, String> fields = status().fields(state(), context.nanos());
-        fields.put("tidemarkMode", context.observes ? "observe" : "full");
+        Map<String, String> fields = term.status.fields(state(), context.nanos());
+        fields.put("tidemarkMode", observes() ? "observe" : "full");
         fields.put("tidemarkNotice", context.notices.latest());
         return fields;
     }
 
     private String cause() {
-        return hasFailed() ? "internal error" : status().cause.isEmpty() ? status().standbyFailure : status().cause;
+        return hasFailed() ? "internal error" : term.status.cause.isEmpty() ? term.status.standbyFailure : term.status.cause;
     }
 
     /** Predicts this broker's next promotion or restart. Compares the whole table, so it is not for the broker's threads. */
@@ -298,15 +245,15 @@ public final class Replicator {
             current = term;
             itsRole = role;
         }
-        Rehearsal rehearsal = new Rehearsal(context.log, status().skippedGroups);
+        Rehearsal rehearsal = new Rehearsal(context.log, term.status.skippedGroups);
         if (hasFailed()) {
             rehearsal.add(Risk.FAILED);
-        } else if (context.observes) {
+        } else if (observes()) {
             rehearsal.add(Risk.OBSERVING);
         } else if (context.store.isFailing()) {
             rehearsal.add(Risk.UNRECORDED_SAVES);
         }
-        if (current == null || stopped) {
+        if (stopped) {
             rehearsal.add(Risk.STARTING);
         } else {
             current.rehearse(rehearsal);
@@ -316,20 +263,15 @@ public final class Replicator {
 
     /** Returns the token of the claim that this broker holds as master, or 0. */
     public long token() {
-        return stopped ? 0 : status().token;
+        return stopped ? 0 : term.status.token;
     }
 
     public boolean isStopped() {
         return stopped;
     }
 
-    private Status status() {
-        Term current = term;
-        return current == null ? earlyNotices.status : current.status();
-    }
-
     private Status.State state() {
-        return hasFailed() ? Status.State.DETACHED : status().state;
+        return hasFailed() ? Status.State.DETACHED : term.status.state;
     }
 
     /** Follows the role, advances the mark and ends timeouts. Never waits. Returns the next pause in milliseconds. */
@@ -340,7 +282,7 @@ public final class Replicator {
         } catch (RuntimeException | Error e) {
             boolean first = !tickFailed;
             tickFailed = true;
-            gate.update(strict ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
+            gate.update(isStrict() ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
             if (first) {
                 failed(e);
             }
@@ -357,16 +299,15 @@ public final class Replicator {
             return;
         }
         // A promotion does not stop a copy that is in flight, so it can land on the new master.
-        if (!now.equals(role) || (term instanceof MasterTerm && context.mark.isReplaced())) {
+        if (!now.equals(role) || (role.isMaster() && context.mark.isReplaced())) {
             changeRole(now);
         }
         long nanos = context.nanos();
-        Term current = term;
-        attachWait.check(current, stepFailed, nanos);
-        if (current instanceof MasterTerm && attachWait.isOver() && (justSaved || nanos - markedNanos >= MARK_NANOS)) {
+        attachWait.check(term, stepFailed, nanos);
+        if (role.isMaster() && attachWait.isOver() && (justSaved || nanos - markedNanos >= MARK_NANOS)) {
             justSaved = false;
             markedNanos = nanos;
-            ((MasterTerm) current).advanceMark();
+            term.advanceMark();
         }
         Status.State state = state();
         // A slave has the same state with and without Tidemark.
@@ -382,15 +323,9 @@ public final class Replicator {
 
     private void changeRole(Role now) {
         attachWait.restart(now);
-        Term old = term;
-        term = null;
-        if (old != null) {
-            old.abort();
-            ended.add(old);
-            standby = old.standby();
-            StoredState state =
-                    old instanceof SlaveTerm ? ((SlaveTerm) old).standby().state() : null;
-            followed = state == null ? followed : state.lineage;
+        Standby standby = term.standby();
+        replaceTerm(new StartingTerm(context, standby, false));
+        if (!role.equals(Role.STARTING)) {
             context.touched.restart();
             context.resetsInFlight.clear();
             context.commits.take().waiters.forEach(waiter -> waiter.fail("the broker's role changed"));
@@ -404,26 +339,29 @@ public final class Replicator {
             started = true;
         }
         if (!now.equals(Role.STARTING)) {
-            acceptCopy();
-            term = now.equals(Role.SLAVE)
-                    ? new SlaveTerm(context, standby)
-                    : new MasterTerm(
-                            context, now, now.equals(role) ? context.log.end() : context.broker.takeCut(), standby);
-            standby = null;
+            acceptCopy(standby);
+            long cut = now.isMaster() && !now.equals(role) ? context.broker.takeCut() : context.log.end();
+            replaceTerm(now.isMaster() ? new MasterTerm(context, now, cut, standby, journal) : new SlaveTerm(context, standby, journal));
         }
         role = now;
-        earlyNotices.abort();
+    }
+
+    private void replaceTerm(Term next) {
+        Term old = term;
+        term = next;
+        old.abort();
+        ended.add(old);
     }
 
     /**
      * Accepts a table that RocketMQ has copied while the broker was no slave: late from its old master, or from the slave that has acted
      * for it. That is no operator's edit, so it is trusted if the table that it replaced was.
      */
-    private void acceptCopy() {
+    private void acceptCopy(@Nullable Standby standby) {
         if (context.mark.isReplaced()) {
             context.logger.info(
                     "RocketMQ has copied another broker's offsets into this broker; comparing them with Tidemark's");
-            context.mark.inheritTrust(context.store.id(), followed);
+            context.mark.inheritTrust(context.store.id());
             context.mark.acceptRow();
             // The copied mark does not cover a row that only this broker had.
             context.mark.set(TableState.CHANGED_ON_SLAVE);
@@ -451,12 +389,8 @@ public final class Replicator {
     public long step() {
         try {
             Term current = term;
-            for (Term old = ended.poll(); old != null; old = ended.poll()) {
-                old.finish(false);
-            }
-            long pauseMillis = current == null
-                    ? earlyNotices.step(() -> term != null)
-                    : current.equals(term) ? current.step() : POLL_MILLIS;
+            finishEnded();
+            long pauseMillis = current.equals(term) ? current.step() : POLL_MILLIS;
             stepFailed = false;
             return pauseMillis;
         } catch (RuntimeException | Error e) {
@@ -473,30 +407,11 @@ public final class Replicator {
 
     /** Keeps a slave's standby up to date, and may wait for Tidemark. Returns the next pause in milliseconds. */
     public long follow() {
-        Term current = term;
         try {
-            if (!started && !prefetched) {
-                prefetched = true;
-                offer(Prefetch.read(context));
-            }
-            if (current instanceof SlaveTerm) {
-                long pauseMillis = ((SlaveTerm) current).follow();
-                journal.recordIfDue(((SlaveTerm) current).standby());
-                return pauseMillis;
-            }
-            if (current != null && current.standby() == null) {
-                journal.discard();
-            }
-            return 10 * POLL_MILLIS;
+            return term.follow();
         } catch (RuntimeException | Error e) {
             failed(e);
             return RETRY_MILLIS;
-        }
-    }
-
-    private synchronized void offer(@Nullable Standby first) {
-        if (!started && first != null) {
-            standby = first;
         }
     }
 
@@ -515,10 +430,7 @@ public final class Replicator {
      * @return the rows that the file must get
      */
     public <T extends Map<String, ? extends Map<Integer, Long>>> T beforeSave(Supplier<T> snapshot) {
-        Term current = term;
-        if (current != null) {
-            current.saved();
-        }
+        term.saving();
         T rows = snapshot.get();
         // A broker that fails to start also rewrites its file, which must not make an operator's file the broker's.
         if (started || context.store.source() == StoreRecord.Source.RECORDED) {
@@ -528,35 +440,29 @@ public final class Replicator {
         return rows;
     }
 
-    /** Stops following the broker. It can still accept commits while it shuts down, so its table gets a last, unsent mark. */
+    /** Stops following the broker. */
     public synchronized void stop() {
         if (!stopped) {
             stopped = true;
-            gate.update(strict && !attachWait.isOver() ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
-            if (term instanceof MasterTerm && context.mark.isReplaced()) {
-                context.mark.inheritTrust(context.store.id(), followed);
-            } else if (term instanceof MasterTerm && attachWait.isOver()) {
-                context.mark.advanceLocally();
-            }
+            gate.update(isStrict() && !attachWait.isOver() ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
+            term.stopping(attachWait.isOver());
         }
     }
 
     /** Sends the remaining changes after {@link #stop}. */
     public void finish() {
-        Term last = term;
-        if (last != null) {
-            last.finish(true);
-        }
-        if (last instanceof SlaveTerm) {
-            journal.record(((SlaveTerm) last).standby());
+        finishEnded();
+        term.finish(true);
+    }
+
+    private void finishEnded() {
+        for (Term old = ended.poll(); old != null; old = ended.poll()) {
+            old.finish(false);
         }
     }
 
     /** Makes a {@link #step} or {@link #finish} that is waiting for Tidemark return. */
     void abort() {
-        Term last = term;
-        if (last != null) {
-            last.abort();
-        }
+        term.abort();
     }
 }

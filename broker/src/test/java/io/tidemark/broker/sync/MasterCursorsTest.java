@@ -80,7 +80,7 @@ class MasterCursorsTest extends TermFixture {
         broker.role = Role.ACTING_MASTER;
         new Service(broker, new Cursor(90, 90));
 
-        assertThat(start(broker).run(4).term.status().token).isPositive();
+        assertThat(start(broker).run(4).term.status.token).isPositive();
 
         assertThat(published()).containsEntry("half", STORED);
     }
@@ -93,7 +93,7 @@ class MasterCursorsTest extends TermFixture {
 
         Running master = start(broker);
 
-        assertThat(master.term.status().token).isPositive();
+        assertThat(master.term.status.token).isPositive();
         assertThat(((MasterTerm) master.term).taken().cursors.byName).isEmpty();
     }
 }

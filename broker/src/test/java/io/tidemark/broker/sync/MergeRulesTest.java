@@ -85,7 +85,7 @@ class MergeRulesTest extends RulesFixture {
         }
         Evidence evidence = evidence(claim(relation), table);
         context.mark.replace(context.mark.read(), evidence.own);
-        Origin origin = new Origin(context, broker.end);
+        Origin origin = new Origin(context, broker.end, () -> {});
         broker.end = 2_000;
         if (how.contains("moved")) {
             broker.commit(ROW, 0, 150);

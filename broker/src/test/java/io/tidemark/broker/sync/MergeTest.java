@@ -146,7 +146,7 @@ class MergeTest extends TermFixture {
     void popReadsTheLoweredOffsetFromTheTable() {
         FakeBroker truncated = first.broker.saved();
         truncated.end = 60;
-        start(truncated).term.served().commit(ROW);
+        start(truncated).term.served.commit(ROW);
         assertThat(truncated.offset(ROW, 0)).isEqualTo(60);
     }
 

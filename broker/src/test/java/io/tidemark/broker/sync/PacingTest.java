@@ -32,7 +32,7 @@ class PacingTest extends TermFixture {
         tidemark.postponedMillis = 0;
 
         assertThat(storedAfter(399)).isEqualTo(100);
-        assertThat(master.term.status().cause).isEmpty();
+        assertThat(master.term.status.cause).isEmpty();
         assertThat(storedAfter(1)).isEqualTo(200);
     }
 

@@ -41,7 +41,7 @@ class PreloadTest extends RulesFixture {
         broker.commit(ROW, 0, own);
         Evidence evidence = evidence(claim(Evidence.Log.SAME), table);
         context.mark.replace(context.mark.read(), evidence.own);
-        Origin origin = new Origin(context, broker.end);
+        Origin origin = new Origin(context, broker.end, () -> {});
         if (how.equals("touched")) {
             context.touched.add(ROW, 0);
         }

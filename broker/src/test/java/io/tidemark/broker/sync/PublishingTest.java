@@ -51,7 +51,7 @@ class PublishingTest extends TermFixture {
         master.run(2);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
         assertThat(result.text).isEmpty();
-        assertThat(master.term.status().backlog).isEqualTo(1);
+        assertThat(master.term.status.backlog).isEqualTo(1);
 
         broker.safe = broker.end;
         master.run(1);
@@ -102,13 +102,13 @@ class PublishingTest extends TermFixture {
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(200);
         assertThat(result.text).isEqualTo("not storable");
         assertThat(tidemark.notices).containsExactly("skipped-positions");
-        assertThat(master.term.status().skipped).isEqualTo(2);
+        assertThat(master.term.status.skipped).isEqualTo(2);
         assertThat(log.lines).anyMatch(line -> line.contains(OTHER) && line.contains("the table is full"));
 
         tidemark.rejectedRow = "";
         master.run(61);
         assertThat(tidemark.offset(OTHER, 0)).isEqualTo(1);
-        assertThat(master.term.status().skipped).isEqualTo(1);
+        assertThat(master.term.status.skipped).isEqualTo(1);
     }
 
     @Test
@@ -185,7 +185,7 @@ class PublishingTest extends TermFixture {
         broker.remove(OTHER);
         master.run(60);
         assertThat(master.state()).isEqualTo(Status.State.DETACHED);
-        assertThat(master.term.status().backlog).isEqualTo(4);
+        assertThat(master.term.status.backlog).isEqualTo(4);
 
         tidemark.down = false;
         master.receiveChanges();

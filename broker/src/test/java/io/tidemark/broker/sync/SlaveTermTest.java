@@ -3,7 +3,6 @@ package io.tidemark.broker.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.Role;
-import io.tidemark.broker.sync.slave.SlaveTerm;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,7 @@ class SlaveTermTest extends TermFixture {
 
     private void lookUp() {
         AtomicBoolean done = new AtomicBoolean();
-        assertThat(((SlaveTerm) slave.term).lookUp(ROW, 0, () -> done.set(true)))
+        assertThat(slave.lookUp(ROW, () -> done.set(true)))
                 .isTrue();
         slave.run(1);
         assertThat(done).isTrue();
@@ -133,7 +132,7 @@ class SlaveTermTest extends TermFixture {
         master.broker.commit(ROW, 0, 900);
         master.run(1);
         slave.run(5);
-        ((SlaveTerm) slave.term).lookUp(OTHER, 0, () -> {});
+        slave.lookUp(OTHER, () -> {});
         slave.broker.commit(OTHER, 0, 7);
         slave.run(1);
         lookUp();

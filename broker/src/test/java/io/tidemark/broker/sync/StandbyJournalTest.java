@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StandbyJournalTest extends TermFixture {
     private final Running master = attachedMaster();
     private final Running slave = start(inRole(master.broker.replica(), Role.SLAVE));
-    private final StandbyJournal journal = new StandbyJournal(slave.context);
+    private final StandbyJournal journal = slave.journal;
     private final MemoryJournal file = slave.broker.standbyFile;
 
     private static FakeBroker inRole(FakeBroker broker, Role role) {
@@ -34,7 +34,6 @@ class StandbyJournalTest extends TermFixture {
     private void runBoth() {
         master.run(1);
         slave.run(1);
-        journal.recordIfDue(standby());
     }
 
     /** Publishes an offset that depends on ten more messages, which the slave gets. */

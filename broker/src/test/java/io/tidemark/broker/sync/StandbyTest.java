@@ -63,7 +63,7 @@ class StandbyTest extends TermFixture {
         tidemark.down = true;
         slave.run(1);
 
-        assertThat(((SlaveTerm) slave.term).lookUp(ROW, 0, () -> {})).isFalse();
+        assertThat(slave.lookUp(ROW, () -> {})).isFalse();
         assertThat(slave.query()).isEqualTo(500);
         slave.commitAndWait(ROW, 600);
         tidemark.down = false;
@@ -147,7 +147,7 @@ class StandbyTest extends TermFixture {
         slave = slave(observer);
         publish(ROW, 500);
 
-        assertThat(slave.term.status().standbyRevision).isPositive();
+        assertThat(slave.term.status.standbyRevision).isPositive();
         assertThat(slave.promote(2).query()).isEqualTo(100);
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.broker.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.broker.sync.journal.StandbyJournal;
 import io.tidemark.broker.sync.master.MasterTerm;
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.Role;
@@ -62,6 +63,7 @@ abstract class TermFixture {
     final class Running {
         final FakeBroker broker;
         final Context context;
+        final StandbyJournal journal;
         final Term term;
 
         Running(FakeBroker broker) {
@@ -71,9 +73,10 @@ abstract class TermFixture {
         Running(FakeBroker broker, Context context, @Nullable Standby standby) {
             this.broker = broker;
             this.context = context;
+            this.journal = new StandbyJournal(context);
             this.term = broker.role.equals(Role.SLAVE)
-                    ? new SlaveTerm(context, standby)
-                    : new MasterTerm(context, broker.role, broker.takeCut(), standby);
+                    ? new SlaveTerm(context, standby, journal)
+                    : new MasterTerm(context, broker.role, broker.takeCut(), standby, journal);
             started.add(this);
         }
 
@@ -132,11 +135,16 @@ abstract class TermFixture {
 
         /** Returns what a consumer's query for position 0 of {@link #ROW} gets. */
         long query() {
-            return Objects.requireNonNullElse(term.served().get(ROW, 0), broker.offset(ROW, 0));
+            return Objects.requireNonNullElse(term.served.get(ROW, 0), broker.offset(ROW, 0));
+        }
+
+        /** Starts a slave's lookup of a row's position 0, and returns whether the query waits. */
+        boolean lookUp(String row, Runnable done) {
+            return Objects.requireNonNull(term.workBefore(row, 0)).test(done);
         }
 
         Status.State state() {
-            return term.status().state;
+            return term.status.state;
         }
     }
 

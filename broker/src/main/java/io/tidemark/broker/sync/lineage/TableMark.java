@@ -40,6 +40,9 @@ public final class TableMark {
     /** How many such rows have been accepted. */
     private long copies;
 
+    /** The last lineage that this broker saw as a slave. */
+    private Lineage followed = Lineage.EMPTY;
+
     /** The buckets whose stamps were renewed since {@link #restart}. */
     private final BitSet renewed = new BitSet();
 
@@ -91,13 +94,15 @@ public final class TableMark {
         replaced = false;
     }
 
+    public synchronized void setFollowed(Lineage lineage) {
+        followed = lineage;
+    }
+
     /**
      * Lets a store vouch for a copied row if it did for the previous one, unless the row's broker may run without the plug-in: it has
      * stopped, or has gone back to a mark that it had passed.
-     *
-     * @param followed the last lineage that this broker saw as a slave
      */
-    public synchronized void inheritTrust(long store, Lineage followed) {
+    public synchronized void inheritTrust(long store) {
         TableState copied = read();
         boolean wentBack =
                 copied.store == followed.store && copied.version.mark < followed.markOn(copied.version.branch);

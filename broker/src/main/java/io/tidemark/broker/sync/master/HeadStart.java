@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.term.Context;
@@ -21,9 +22,6 @@ final class HeadStart {
     private final ServedOffsets served;
     private final MasterDelays delays;
 
-    /** Moves the table to its master's branch. */
-    private final Runnable beforeChange;
-
     private volatile @Nullable Standby standby;
 
     /** Whether nothing is left to load: the table has the offsets of the claim's silent holder, or Tidemark has none. */
@@ -43,12 +41,10 @@ final class HeadStart {
             Context context,
             ServedOffsets served,
             MasterDelays delays,
-            Runnable beforeChange,
             @Nullable Standby standby) {
         this.context = context;
         this.served = served;
         this.delays = delays;
-        this.beforeChange = beforeChange;
         this.standby = standby;
     }
 
@@ -58,12 +54,12 @@ final class HeadStart {
         return standby;
     }
 
-    boolean isComplete() {
-        return complete;
-    }
-
-    boolean hasTaken() {
-        return taken != null;
+    /** Reports that requests no longer wait. */
+    void timedOut(String cause) {
+        if (!complete) {
+            context.logger.warn("offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving "
+                    + (taken != null ? "an earlier state of them" : "the broker's own offsets") + " meanwhile. " + cause);
+        }
     }
 
     /** Reports that Tidemark has neither a claim nor a position of this broker. */
@@ -98,7 +94,7 @@ final class HeadStart {
 
     /** Watching a silent holder takes most of the attach timeout, so its offsets are taken meanwhile. */
     void takeFromSilentHolder(Origin origin, Tidemark tidemark, Evidence evidence) throws IOException {
-        if (complete || context.observes || !evidence.isComplete() || evidence.claim.lineage.isEmpty()) {
+        if (complete || !mayTake(evidence) || evidence.claim.lineage.isEmpty()) {
             return;
         }
         Claim claim = evidence.claim;
@@ -114,13 +110,17 @@ final class HeadStart {
         complete = state != null && state.claim.sequence == claim.sequence && take(origin, state, "tidemark");
     }
 
+    private static boolean mayTake(Evidence evidence) {
+        return evidence.isComplete() && !evidence.facts.has(Fact.OBSERVER);
+    }
+
     /** Returns whether the broker has all that the state depends on. */
     private boolean take(Origin origin, StoredState state, String source) {
         Evidence evidence = context.evidence(state.claim, origin.state, origin.cut);
-        if (context.observes || !evidence.isComplete() || evidence.isOfOtherCluster()) {
+        if (!mayTake(evidence) || evidence.isOfOtherCluster()) {
             return false;
         }
-        beforeChange.run();
+        origin.beforeChange.run();
         delays.preload(evidence);
         int positions = new Preload(context, origin, served, evidence).run(state);
         taken = state.claim;

@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.port.Role;
@@ -55,6 +56,9 @@ final class MasterDelays {
 
     /** Takes what the evidence proves. Reports later if it proves less than Tidemark has. */
     void take(Evidence evidence) {
+        if (evidence.facts.has(Fact.OBSERVER)) {
+            return;
+        }
         preload(evidence);
         DelayOffsets begun = context.delivery.begun();
         if (isFirst && begun != null && taken.leadOver(begun) > 0 && !role.isActing()) {

@@ -9,6 +9,7 @@ import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.decision.Rule;
 import io.tidemark.broker.sync.forecast.Repeats;
 import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.publish.HeldPositions;
 import io.tidemark.broker.sync.report.Invariant;
 import io.tidemark.broker.sync.table.RowNames;
@@ -20,6 +21,7 @@ import io.tidemark.broker.sync.term.ServedOffsets;
 import io.tidemark.broker.wire.Row;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Merge {
     public final MergeReport report;
+
+    /** The revision up to which the merged table has the resets that were made in Tidemark. */
+    final long seen;
 
     private final Context context;
     private final StoredOffsets stored;
@@ -56,6 +61,9 @@ public final class Merge {
         this.comparison = new Comparison(evidence, origin.witness);
         this.descent = new Descent(comparison);
         this.report = new MergeReport(evidence);
+        this.seen = stored.overflowed || stored.unseen.values().stream().anyMatch(Rows::isReset)
+                ? stored.revision
+                : Math.min(Math.max(origin.state.seen, evidence.lineage.seen), stored.revision);
         this.moved = origin.table.changes();
         this.copy = new TableCopy(context.offsets);
         this.held = new HeldPositions(context.offsets, copy);
@@ -67,7 +75,13 @@ public final class Merge {
         names.removeIf(name -> !RowNames.isReplicated(name));
         names.addAll(stored.rows.keySet());
         names.addAll(stored.unseen.keySet());
-        names.forEach(this::mergeRow);
+        try {
+            names.forEach(this::mergeRow);
+        } catch (RuntimeException | Error e) {
+            // Otherwise every retry would apply the resets again.
+            context.mark.setSeen(seen);
+            throw e;
+        }
         served.prune();
         stored.outdated.values().stream().filter(Rows::isReset).forEach(this::checkOutdated);
         report.raise(context, copy.positions(), origin.hasTakenState);
@@ -76,9 +90,11 @@ public final class Merge {
         return copy;
     }
 
-    /** Whether the merged table may lack a reset that its own version has, so that it descends from no version. */
-    boolean mayLackOwnVersion() {
-        return !report.includesStored && descent.isContested() && origin.state.mayOnlyPrecede();
+    /** Returns the versions that the merged table descends from, given its version just before the merge. */
+    List<Version> ancestors(Version latest) {
+        // Such a table may lack a reset that its own version has.
+        boolean lacksOwnVersion = !report.includesStored && descent.isContested() && origin.state.mayOnlyPrecede();
+        return lacksOwnVersion ? Collections.emptyList() : evidence.ancestors(latest, report.includesStored);
     }
 
     public Stamps stamps() {
@@ -215,7 +231,7 @@ public final class Merge {
                 .with(Fact.UNSEEN, isUnseen));
         Long taken = decision.isTaken() ? decision.offset() : releasedReset(name, queueId, own, offset);
         if (taken != null) {
-            Invariant.PROVEN_LOG.check(evidence.log != Evidence.Log.OTHER || !decision.isTaken());
+            Invariant.check(evidence.log != Evidence.Log.OTHER || !decision.isTaken(), "no offset is taken from another log");
             served.take(name, queueId, taken);
         }
         boolean isBehind = decision.difference == Difference.BEHIND;

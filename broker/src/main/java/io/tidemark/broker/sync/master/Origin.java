@@ -7,6 +7,7 @@ import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.wire.Row;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** What a master's next merge starts from: its table and its log when the term began, or when it lost its claim. Not thread-safe. */
 public final class Origin {
@@ -24,6 +25,9 @@ public final class Origin {
     /** The changes in {@link #table} that an earlier publisher of the term has not sent, by row name. */
     final Map<String, Row> unsent = new HashMap<>();
 
+    /** Whether the term has begun a merge before. */
+    boolean followsMerge;
+
     /** Whether an earlier merge may have applied the waiting resets before an internal error. */
     boolean isRetry;
 
@@ -36,10 +40,19 @@ public final class Origin {
     /** The resets that such a state held and that lie ahead of the table, by row name and queue id. */
     final Map<String, Map<Integer, Long>> heldAhead = new HashMap<>();
 
-    public Origin(Context context, long cut) {
+    /** Moves the table to its master's branch. */
+    final Runnable beforeChange;
+
+    public Origin(Context context, long cut, Runnable beforeChange) {
+        this.beforeChange = beforeChange;
         this.state = context.mark.restart();
         this.cut = cut;
         this.ranDetached = state.has(TableState.DETACHED) || context.store.ranUnmerged();
         this.table = TableCopy.of(context.offsets);
+        Consumer<String> listener = context.mark.rewindListener();
+        table.onRewind(row -> {
+            beforeChange.run();
+            listener.accept(row);
+        });
     }
 }

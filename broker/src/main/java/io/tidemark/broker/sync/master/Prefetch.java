@@ -22,7 +22,7 @@ public final class Prefetch {
             boolean isOrphaned =
                     claim.idleMillis >= ClaimAcquirer.DEAD_MILLIS && !claim.owner.equals(context.broker.address());
             StoredState state =
-                    isOrphaned && !context.observes && claim.epoch == 0 ? StoredState.read(tidemark, claim) : null;
+                    isOrphaned && context.control.changesOffsets() && claim.epoch == 0 ? StoredState.read(tidemark, claim) : null;
             if (state == null || !Standby.isProven(state, context.log)) {
                 return null;
             }

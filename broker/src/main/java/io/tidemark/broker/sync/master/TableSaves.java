@@ -1,7 +1,9 @@
 package io.tidemark.broker.sync.master;
 
+import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.term.Context;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Saves a master's table outside the broker's own schedule, and records that in the {@code StoreRecord}. Not thread-safe. */
 final class TableSaves {
@@ -18,27 +20,25 @@ final class TableSaves {
     }
 
     void now() {
-        save(context.offsets::persist);
+        save(BrokerOffsets::persist);
     }
 
     /** Saves a table in RocksDB periodically, because the plug-in cannot see when the broker does. */
     void ifDue() {
         if (!context.broker.files().hasOffsetFile() && context.nanos() - savedNanos >= INTERVAL_NANOS) {
-            save(context.offsets::flush);
+            save(BrokerOffsets::flush);
         }
     }
 
     /** An observer leaves saving to the broker's timer, which has by now saved the mark of the previous call. */
-    private void save(Runnable write) {
+    private void save(Consumer<BrokerOffsets> way) {
         savedNanos = context.nanos();
         long previous = savedMark;
         savedMark = context.mark.read().version.mark;
-        if (!context.observes) {
-            write.run();
-        }
-        if (!context.observes || !context.broker.files().hasOffsetFile()) {
+        boolean saved = context.control.save(way);
+        if (saved || !context.broker.files().hasOffsetFile()) {
             forecast.saved();
         }
-        context.store.recordSave(context.observes ? previous : savedMark);
+        context.store.recordSave(saved ? savedMark : previous);
     }
 }

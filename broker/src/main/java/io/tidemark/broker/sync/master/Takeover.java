@@ -18,12 +18,18 @@ final class Takeover {
     private static final long STALE_MILLIS = 5_000;
 
     private final Context context;
-    private final @Nullable Standby standby;
+    private final MasterDelays delays;
+
+    /** Null once the takeover has been recorded, which frees its rows. */
+    private @Nullable Standby standby;
 
     /** The claim that this master has replaced, or null if it has seen none. */
     private @Nullable Claim previous;
 
-    Takeover(Context context, @Nullable Standby standby) {
+    private boolean recorded;
+
+    Takeover(Context context, MasterDelays delays, @Nullable Standby standby) {
+        this.delays = delays;
         this.context = context;
         this.standby = standby;
     }
@@ -34,12 +40,23 @@ final class Takeover {
     }
 
     /**
-     * Returns what records the term's first merge, once it gets the number of delayed messages that were not delivered again.
+     * Records the term's first merge, once the number of delayed messages is known too.
      *
      * @param consumed the consumed messages that the taken offsets have passed
-     * @param late whether consumers or deliveries had begun without some of those offsets
+     * @param late whether consumers had begun without some of those offsets
+     * @param timedOut whether the full mode has stopped waiting for Tidemark by now
      */
-    LongConsumer merged(Evidence evidence, MergeReport merge, long consumed, boolean late) {
+    void merged(Evidence evidence, MergeReport merge, long consumed, boolean late, boolean timedOut) {
+        if (!recorded && evidence.facts.has(Fact.OBSERVER)) {
+            delays.onLoaded(observed(evidence, merge, timedOut));
+        } else if (!recorded) {
+            delays.countAvoided(taken(evidence, merge, consumed, late || delays.wasLate()));
+        }
+        recorded = true;
+        standby = null;
+    }
+
+    private LongConsumer taken(Evidence evidence, MergeReport merge, long consumed, boolean late) {
         String facts = facts(evidence);
         String outcome;
         String text;
@@ -68,18 +85,13 @@ final class Takeover {
         };
     }
 
-    /**
-     * Returns what records an observer's first merge, once it gets the delay offsets that the broker has loaded.
-     *
-     * @param late whether the full mode would have stopped waiting for Tidemark by now
-     */
-    Consumer<@Nullable DelayOffsets> observed(Evidence evidence, MergeReport merge, boolean late) {
+    private Consumer<@Nullable DelayOffsets> observed(Evidence evidence, MergeReport merge, boolean late) {
         String facts = facts(evidence);
         String event = facts.isEmpty() ? "" : facts + "avoided=0 outcome=observed ";
         long consumed = late ? merge.observedUnmoved : merge.observed;
-        DelayOffsets delays = late ? DelayOffsets.NONE : evidence.delaysToTake();
+        DelayOffsets proven = late ? DelayOffsets.NONE : evidence.delaysToTake();
         return loaded -> {
-            long delayed = loaded == null ? 0 : delays.leadOver(loaded);
+            long delayed = loaded == null ? 0 : proven.leadOver(loaded);
             context.notices.record(
                     "observed",
                     evidence.log == Evidence.Log.SAME && !evidence.isTrusted()

@@ -34,6 +34,11 @@ public final class Role {
         return new Role(Kind.MASTER, epoch);
     }
 
+    /** Whether the broker is a master, or acts as one. */
+    public boolean isMaster() {
+        return kind == Kind.MASTER || isActing();
+    }
+
     public boolean isActing() {
         return kind == Kind.ACTING_MASTER;
     }

@@ -111,17 +111,16 @@ final class HoldBack {
         return isLocallySafe && position <= safePosition;
     }
 
-    /** An observer may not flush the log. If a power cut takes its checkpoint, the next master keeps its own offsets. */
     private boolean isLocallySafe(long position) {
-        if (context.observes || replicaStandsIn()) {
+        if (replicaStandsIn()) {
             return context.log.end() >= position;
         }
         if (position > flushedPosition) {
-            if (!context.log.isFlushed(position)) {
+            if (!context.control.isFlushed(position)) {
                 return false;
             }
             flushedPosition = position;
-            pausedNanos = context.nanos() + TimeUnit.MILLISECONDS.toNanos(context.log.flushIntervalMillis());
+            pausedNanos = context.nanos() + TimeUnit.MILLISECONDS.toNanos(context.control.flushIntervalMillis());
         }
         return true;
     }
@@ -151,9 +150,7 @@ final class HoldBack {
         if (keepsUp) {
             replica = Replica.AWAITED;
             currentNanos = now;
-            if (!context.observes) {
-                context.log.replicate();
-            }
+            context.control.replicate();
         } else if (now - currentNanos >= REPLICA_WAIT_NANOS) {
             replica = Replica.STALLED;
         }

@@ -88,7 +88,7 @@ final class IncomingChanges {
             context.notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
         }
         boolean isAbsent = !context.offsets.rows().containsKey(name) && !wasReplaced(name);
-        if (isAbsent && (context.observes || !Rows.isReset(change))) {
+        if (isAbsent && (!context.control.changesOffsets() || !Rows.isReset(change))) {
             context.retained.add(name);
             return;
         }

@@ -415,7 +415,7 @@ public final class Publisher {
     }
 
     private void send(Batch current) throws IOException {
-        Invariant.SAFE_LOG.check(current.logPosition <= holdBack.safePosition());
+        Invariant.check(current.logPosition <= holdBack.safePosition(), "a checkpoint covers each published offset");
         List<Row> rows = Rows.firstRequest(current.rows.values());
         boolean last = rows.size() == current.rows.size();
         rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));

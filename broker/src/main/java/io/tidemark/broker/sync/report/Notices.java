@@ -76,10 +76,6 @@ public final class Notices {
         unsentRecords.add(new AbstractMap.SimpleEntry<>(kind, printable(text)));
     }
 
-    public synchronized boolean hasUnsent() {
-        return !unsent.isEmpty();
-    }
-
     /** Sends what Tidemark does not have yet. */
     public void send(Tidemark tidemark) throws IOException {
         for (Map.Entry<Notice, String> notice = oldest(); notice != null; notice = oldest()) {

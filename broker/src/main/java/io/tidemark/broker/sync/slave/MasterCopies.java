@@ -84,8 +84,7 @@ final class MasterCopies {
         synchronized (standby) {
             // A copy deletes no row, but it brings the stamps of the master's deletes.
             untouched.stream()
-                    .filter(name -> !context.observes && standby.witness.wasDeleted(name))
-                    .forEach(context.offsets::remove);
+                    .filter(standby.witness::wasDeleted).forEach(context.control::remove);
             standby.copied();
         }
         changedRows.retainAll(untouched);

@@ -4,14 +4,15 @@ import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
+import io.tidemark.broker.sync.journal.StandbyJournal;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.table.Commits;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.term.Context;
-import io.tidemark.broker.sync.term.ServedOffsets;
 import io.tidemark.broker.sync.term.SkippedPositions;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.sync.term.Term;
@@ -19,7 +20,6 @@ import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.FeedPage;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Row;
-import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,23 +30,21 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The term of a slave. It keeps a {@link Standby} for its promotion. Clients query and commit offsets on a slave while its master
  * is down, and the slave passes those commits on. It never sends its table, which is an old copy of the master's.
  */
-public final class SlaveTerm implements Term {
-    private static final long IDLE_MILLIS = 10;
+public final class SlaveTerm extends Term {
     private static final long RETRY_MILLIS = 500;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** How long the master must not have written before commits are passed on. A live master writes every second. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Context context;
-    private final Tidemark tidemark;
-    private final Status status = new Status(Status.State.SLAVE, 0);
+    private final StandbyJournal journal;
     private final Standby standby;
     private final Follower follower;
     private final SlaveQueries queries;
@@ -57,7 +55,6 @@ public final class SlaveTerm implements Term {
     private final List<Commits.Waiter> waiters = new ArrayList<>();
 
     private final SkippedPositions skipped;
-    private final ServedOffsets served;
     private final MasterCopies copies;
 
     private @Nullable Claim claim;
@@ -70,26 +67,15 @@ public final class SlaveTerm implements Term {
     private long checkedNanos;
 
     /** @param earlier the standby of an earlier term or process, whose state serves until the log proves a newer one */
-    public SlaveTerm(Context context, @Nullable Standby earlier) {
-        this.context = context;
-        this.tidemark = context.connect();
+    public SlaveTerm(Context context, @Nullable Standby earlier, StandbyJournal journal) {
+        super(context, new Status(Status.State.SLAVE, 0));
+        this.journal = journal;
         this.skipped = new SkippedPositions(context.logger, context.notices);
-        this.served = new ServedOffsets(context);
         this.standby = new Standby(context, earlier == null ? null : earlier.state());
         this.follower = new Follower(context, standby);
         this.queries = new SlaveQueries(context, standby, served);
         this.copies = new MasterCopies(context, standby);
         this.checkedNanos = context.nanos();
-    }
-
-    @Override
-    public Status status() {
-        return status;
-    }
-
-    @Override
-    public ServedOffsets served() {
-        return served;
     }
 
     @Override
@@ -99,7 +85,7 @@ public final class SlaveTerm implements Term {
 
     /** The save may follow a copy of the master's offsets. */
     @Override
-    public void saved() {
+    public void saving() {
         copies.check();
     }
 
@@ -112,32 +98,40 @@ public final class SlaveTerm implements Term {
         SlaveForecast.rehearse(context, standby, rehearsal);
     }
 
-    /**
-     * Schedules reading a position from Tidemark into {@link #served}. Returns false, and does not run {@code done}, if
-     * Tidemark is unreachable or too many lookups are waiting. Thread-safe.
-     */
-    public boolean lookUp(String row, int queueId, Runnable done) {
+    /** Reads the position from Tidemark into {@link #served}, unless Tidemark is unreachable or too many lookups are waiting. */
+    @Override
+    public @Nullable Predicate<Runnable> workBefore(String row, int queueId) {
+        if (!RowNames.isReplicated(row) || !RowNames.isStorable(row)) {
+            return null;
+        }
         copies.check();
-        return queries.add(row, queueId, done, status.cause.isEmpty());
+        return done -> queries.add(row, queueId, done, status.cause.isEmpty());
     }
 
-    /** Reports a client's commit. Thread-safe. */
+    @Override
     public void committed(String row, int queueId) {
+        super.committed(row, queueId);
         standby.committed(row, queueId);
     }
+
+    /** A slave follows no change that was made in Tidemark. */
+    @Override
+    public void deletedTopic(String topic) {}
 
     @Override
     public Standby standby() {
         return standby;
     }
 
-    /** Waits for Tidemark's next change, on the thread {@code tidemark-standby}. Returns the next pause in milliseconds. */
+    /** Waits for Tidemark's next change. */
+    @Override
     public long follow() {
         long pauseMillis = follower.step();
         StoredState state = standby.state();
         status.standbyRevision = state == null ? FeedPage.NO_REVISION : state.revision;
         status.standbyFailure = follower.failure();
         copies.relate();
+        journal.recordIfDue(standby);
         return pauseMillis;
     }
 
@@ -154,9 +148,9 @@ public final class SlaveTerm implements Term {
             copies.check();
             served.prune();
         }
-        if (copies.takeVouched() && !context.observes && context.broker.files().hasOffsetFile()) {
+        if (copies.takeVouched() && context.broker.files().hasOffsetFile()) {
             // The slave saved the copy before it was trusted.
-            context.offsets.persist();
+            context.control.save(BrokerOffsets::persist);
         }
         try {
             queries.serve(
@@ -325,15 +319,22 @@ public final class SlaveTerm implements Term {
         // The next term reads the table's trust at once.
         copies.close();
         standby.close();
+        StoredState state = standby.state();
+        if (state != null) {
+            context.mark.setFollowed(state.lineage);
+        }
         follower.close();
-        tidemark.close();
+        super.abort();
     }
 
     @Override
     public void finish(boolean flush) {
-        tidemark.close();
+        super.finish(flush);
         follower.close();
         queries.release();
         failWaiters("the broker's role changed");
+        if (flush) {
+            journal.record(standby);
+        }
     }
 }

@@ -49,8 +49,8 @@ public final class Context {
     public final ResetsInFlight resetsInFlight;
     public final PluginLog logger;
 
-    /** Whether the mode is {@link Mode#OBSERVE}. */
-    public final boolean observes;
+    public final Control control;
+    private final Mode mode;
 
     /** How long a new master waits for Tidemark's offsets. */
     public final long attachTimeoutNanos;
@@ -84,10 +84,11 @@ public final class Context {
         this.adminChanges = new AdminChanges(logger, environment::nanos);
         this.resetsInFlight = new ResetsInFlight(environment::nanos);
         this.logger = logger;
-        this.observes = mode == Mode.OBSERVE;
+        this.mode = mode;
+        this.control = Control.of(mode, broker);
         this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);
-        this.services = new HeldServices(broker.ownServices(), !observes);
-        this.delivery = new DelayedDelivery(broker.delayLevels(), services, !observes, logger);
+        this.services = new HeldServices(broker.ownServices(), control.changesOffsets());
+        this.delivery = new DelayedDelivery(broker.delayLevels(), services, control.changesOffsets(), logger);
         this.connections = connections;
         this.startedBlank = !hasOffsets() && !store.hasOnlyDelaysReplaced();
     }
@@ -116,12 +117,12 @@ public final class Context {
 
     /** Whether the broker may follow a change that was made in Tidemark. */
     public boolean followsChanges(String row) {
-        return !observes && !deletedTopics.contains(RowNames.topic(row));
+        return control.changesOffsets() && !deletedTopics.contains(RowNames.topic(row));
     }
 
     /** Drops the changes of admin tools that these changes made in Tidemark overrule. */
     public void overruleAdmins(Collection<Row> changes) {
-        if (observes) {
+        if (!control.changesOffsets()) {
             return;
         }
         changes.forEach(resetsInFlight::overrule);
@@ -139,7 +140,7 @@ public final class Context {
      * @param cut the end of the log at that time
      */
     public Evidence evidence(Claim claim, TableState own, long cut) {
-        return new Evidence(broker, store, claim, own, mark.read().merged, cut, observes ? Mode.OBSERVE : Mode.FULL);
+        return new Evidence(broker, store, claim, own, mark.read().merged, cut, mode);
     }
 
     /** Compares the current table and log with a claim's lineage. */

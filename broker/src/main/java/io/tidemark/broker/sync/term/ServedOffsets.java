@@ -1,7 +1,6 @@
 package io.tidemark.broker.sync.term;
 
 import io.tidemark.broker.sync.forecast.Repeats;
-import io.tidemark.broker.sync.report.Invariant;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.wire.Row;
@@ -80,10 +79,9 @@ public final class ServedOffsets {
 
     /** Puts an offset from Tidemark into the table. */
     public void take(String row, int queueId, long offset) {
-        Invariant.PASSIVE_OBSERVER.check(!context.observes);
         remove(row, queueId);
         avoided.add(Repeats.between(context.log, row, queueId, context.ownOffset(row, queueId), offset));
-        context.offsets.commit(row, queueId, offset);
+        context.control.commit(row, queueId, offset);
         lower(row, queueId, offset, Long.MAX_VALUE);
     }
 

@@ -1,0 +1,495 @@
+package io.tidemark.broker.sync.master;
+
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.Fact;
+import io.tidemark.broker.sync.lineage.TableState;
+import io.tidemark.broker.sync.lineage.Version;
+import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.publish.LineageWriter;
+import io.tidemark.broker.sync.publish.Publisher;
+import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.report.Status;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.sync.table.StoredOffsets;
+import io.tidemark.broker.sync.table.TableCopy;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.ServedOffsets;
+import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.Row;
+import io.tidemark.broker.wire.RowPage;
+import io.tidemark.broker.wire.Tidemark;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A master's work with Tidemark: claims the broker, merges Tidemark's offsets, then publishes, and repeats that after failures. Belongs
+ * to the thread {@code tidemark-sync}, except for {@link #branch}.
+ */
+final class Attachment {
+    private static final long IDLE_MILLIS = 10;
+
+    /** The pause while a batch waits for the log, and between two writes. */
+    private static final long BUSY_MILLIS = 2;
+
+    private static final long RETRY_MILLIS_MIN = 20;
+    private static final long RETRY_MILLIS_MAX = 500;
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Context context;
+    private final Role role;
+    private final Tidemark tidemark;
+    private final Status status;
+    private final ServedOffsets served;
+    private final MasterDelays delays;
+    private final MasterForecast forecast;
+    private final HeadStart headStart;
+    private final ClaimAcquirer claimant;
+    private final TableSaves saves;
+    private final Takeover takeover;
+    private final long startedNanos;
+
+    /** The table's row when the term began. */
+    private final TableState first;
+
+    /** Whether the table is on a branch of this term. */
+    private volatile boolean branched;
+
+    /** Whether any offset was beyond its queue when the term began. */
+    private boolean lowered;
+
+    private Phase phase;
+
+    /** The last sequence number that an earlier publisher of this term used. */
+    private long sequence;
+
+    private long retryMillis = RETRY_MILLIS_MIN;
+    private long countedNanos;
+    private long prunedNanos;
+
+    /** What a master that drops its publisher knows about Tidemark's offsets. */
+    private enum Stored {
+        /** They include all that the publisher has sent. */
+        LATER,
+        /** They are later, but too many have changed to tell which. */
+        OVERFLOWED,
+        /** They may be older, as after a restore. */
+        UNKNOWN
+    }
+
+    private interface Phase {
+        /** Does the next piece of work, and returns the pause after it in milliseconds. */
+        long step() throws IOException;
+
+        /** Returns the number of changed positions that Tidemark lacks. Compares the whole table. */
+        int countBacklog();
+
+        /** Reports an internal error. The step may have been left half done, so the next merge must not rely on it. */
+        void failed();
+
+        /** Reports that a request has failed. */
+        default void interrupted() {}
+
+        default void finish(boolean flush) {}
+    }
+
+    Attachment(
+            Context context,
+            Role role,
+            Tidemark tidemark,
+            Status status,
+            ServedOffsets served,
+            MasterDelays delays,
+            MasterForecast forecast,
+            HeadStart headStart,
+            long cut) {
+        this.context = context;
+        this.role = role;
+        this.tidemark = tidemark;
+        this.status = status;
+        this.served = served;
+        this.delays = delays;
+        this.forecast = forecast;
+        this.headStart = headStart;
+        this.claimant = new ClaimAcquirer(context, role);
+        this.saves = new TableSaves(context, forecast);
+        this.takeover = new Takeover(context, delays, headStart.standby());
+        this.startedNanos = context.nanos();
+        this.countedNanos = startedNanos;
+        this.prunedNanos = startedNanos;
+        Origin origin = new Origin(context, cut, this::branch);
+        this.first = origin.state;
+        this.phase = new Starting(origin);
+    }
+
+    /** Moves the table to a branch of its own, so that Tidemark's offsets cannot seem to be later than its next change. */
+    void branch() {
+        if (!branched) {
+            context.mark.branchDetached(first, context.newId(), context.store.id());
+            branched = true;
+        }
+    }
+
+    long step() {
+        try {
+            if (context.nanos() - prunedNanos >= SECOND_NANOS) {
+                prunedNanos = context.nanos();
+                served.prune();
+                context.resetsInFlight.expire();
+            }
+            long pauseMillis = phase.step();
+            delays.report();
+            context.notices.send(tidemark);
+            return pauseMillis;
+        } catch (IOException e) {
+            return retryLater(String.valueOf(e.getMessage()));
+        } catch (RuntimeException | Error e) {
+            phase.failed();
+            throw e;
+        }
+    }
+
+    void finish(boolean flush) {
+        phase.finish(flush);
+    }
+
+    private long retryLater(String cause) {
+        phase.interrupted();
+        claimant.interrupted();
+        status.cause = cause;
+        Long written = status.writtenNanos;
+        if (context.nanos() - (written == null ? startedNanos : written) >= Status.DETACHED_NANOS) {
+            status.state = Status.State.DETACHED;
+        }
+        updateBacklog();
+        long pause = retryMillis;
+        retryMillis = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+        return pause;
+    }
+
+    private void updateBacklog() {
+        if (context.nanos() - countedNanos >= SECOND_NANOS) {
+            countedNanos = context.nanos();
+            status.backlog = phase.countBacklog();
+            if (status.backlog > 0) {
+                // Pulls commit offsets even while the broker serves none.
+                branch();
+            }
+        }
+    }
+
+    /** Goes back to merging, from the table as it is now. */
+    private Origin mergeAgain() {
+        forecast.published(null);
+        context.touched.restart();
+        branch();
+        context.mark.advance();
+        Origin origin = new Origin(context, context.log.end(), this::branch);
+        origin.followsMerge = true;
+        phase = new Merging(origin);
+        return origin;
+    }
+
+    /** The broker needs the claim and a merge. */
+    private class Merging implements Phase {
+        final Origin origin;
+
+        Merging(Origin origin) {
+            this.origin = origin;
+        }
+
+        @Override
+        public int countBacklog() {
+            return origin.table.countChanges() + origin.unsent.size();
+        }
+
+        @Override
+        public void failed() {
+            origin.isRetry = origin.followsMerge;
+        }
+
+        @Override
+        public long step() throws IOException {
+            Set<String> deletedTopics = new HashSet<>(context.deletedTopics);
+            Claim before = tidemark.describeClaim();
+            Evidence evidence = context.evidence(before, origin.state, origin.cut);
+            if (evidence.isOfOtherCluster() && !claimant.holds(before)) {
+                reportClash("cluster=" + context.broker.cluster() + " otherAddress=" + before.owner + " otherCluster=" + evidence.lineage.cluster);
+                return stayOut("the broker name belongs to the cluster " + evidence.lineage.cluster);
+            }
+            if (before.token == 0 && tidemark.list("").rows.isEmpty()) {
+                headStart.foundNothing();
+            } else if (before.token == 0 && evidence.facts.has(Fact.OBSERVER) && evidence.facts.has(Fact.UNCLAIMED)) {
+                context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + context.broker.address());
+                return stayOut("Tidemark has positions of this broker from another source");
+            }
+            if (!claimant.holds(before)) {
+                takeover.saw(before);
+            }
+            Claim claim = claimant.claim(tidemark, before);
+            if (!claimant.holds(claim)) {
+                return awaitClaim(claim, evidence);
+            }
+            // The previous holder may have written until the claim changed.
+            StoredOffsets stored = new StoredOffsets(tidemark, claim, claim.mark == 0 && !origin.isRetry ? 0 : origin.state.seen);
+            try {
+                attach(stored, context.evidence(claim, origin.state, origin.cut));
+            } catch (RuntimeException | Error e) {
+                // The next merge must start from what this one has left.
+                mergeAgain();
+                throw e;
+            }
+            // After a crash, Tidemark's offsets are taken only if they descend from the saved table.
+            saves.now();
+            context.deletedTopics.removeAll(deletedTopics);
+            return 0;
+        }
+
+        private long awaitClaim(Claim claim, Evidence evidence) throws IOException {
+            boolean isLoading = status.state == Status.State.LOADING;
+            if (isLoading && claim.epoch == role.epoch && claimant.seemsSilent(claim)) {
+                headStart.takeFromSilentHolder(origin, tidemark, evidence);
+            }
+            String cause = "the broker name is claimed by " + claim.owner + " with epoch=" + claim.epoch
+                    + "; if that broker is not the master, stop it and run: tidemark brokers forget NAME --execute";
+            // A new master keeps delaying requests while it waits for a dead holder's claim to expire.
+            if (isLoading && context.nanos() - startedNanos < 2 * Status.DETACHED_NANOS) {
+                status.cause = cause;
+                updateBacklog();
+                return 10 * IDLE_MILLIS;
+            }
+            if (evidence.log == Evidence.Log.OTHER && !claimant.awaitsSilentHolder()) {
+                reportClash("otherAddress=" + claim.owner);
+            }
+            return stayOut(cause);
+        }
+
+        private void reportClash(String details) {
+            context.notices.raise(Notice.NAME_CLASH, "address=" + context.broker.address() + " " + details);
+            // If the other broker's claim is forgotten, its positions must not be taken for an import.
+            context.mark.setMerged();
+        }
+
+        private long stayOut(String cause) {
+            status.token = 0;
+            status.cause = cause;
+            status.state = Status.State.FENCED;
+            updateBacklog();
+            return RETRY_MILLIS_MAX;
+        }
+
+        private void attach(StoredOffsets stored, Evidence evidence) {
+            Claim claim = stored.claim;
+            delays.take(evidence);
+            boolean timedOut = context.nanos() - startedNanos >= context.attachTimeoutNanos;
+            Merge merge = new Merge(context, stored, evidence, origin, served);
+            TableCopy copy = merge.run();
+            context.touched.stop();
+            context.overruleAdmins(stored.unseen.values());
+            headStart.merged(merge.report.outdated);
+            takeover.merged(evidence, merge.report, served.avoidedRepeats(), headStart.wasLate(), timedOut);
+            // The merge may have replaced all such offsets before any consumer got one.
+            lowered &= headStart.hasServedEarly() || !served.isEmpty();
+            long branch = context.newId();
+            Version latest = context.mark.branchMerged(branch, claim.mark, context.store.id(), merge.seen, merge.stamps());
+            branched = true;
+            // On a log that lacks messages, consumers move back although no operator asked for it. A broker that has the
+            // messages must not take that for progress.
+            List<Version> ancestors = lowered ? Collections.emptyList() : merge.ancestors(latest);
+            context.logger.info("attached " + role + " token=" + claim.token + " positions=" + copy.positions() + " "
+                    + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(context.nanos() - startedNanos));
+            phase = new Publishing(new Publisher(
+                    context,
+                    tidemark,
+                    stored,
+                    copy,
+                    Math.max(sequence, claim.sequence),
+                    new LineageWriter(context, claim, evidence, branch, ancestors),
+                    delays::toPublish,
+                    evidence.log == Evidence.Log.OTHER && !context.hasOffsets()));
+            status.token = claim.token;
+            status.cause = "";
+            status.state = Status.State.ATTACHED;
+        }
+    }
+
+    /** The queues may not list all messages yet. Once they do, consumers are protected from a short log, with or without Tidemark. */
+    private final class Starting extends Merging {
+        Starting(Origin origin) {
+            super(origin);
+        }
+
+        @Override
+        public long step() throws IOException {
+            if (!context.log.isDispatched(origin.cut)) {
+                return IDLE_MILLIS;
+            }
+            int beyond = served.lowerAll(origin.table, origin.cut);
+            lowered = beyond > 0;
+            phase = new Merging(origin);
+            if (lowered && context.control.changesOffsets()) {
+                context.logger.warn("positions=" + beyond + " are beyond the end of their queues; their consumers will"
+                        + " resume at that end. If the store is the wrong one, stop the broker and start it on the right one");
+            }
+            headStart.takeStandby(origin);
+            return phase.step();
+        }
+    }
+
+    /** The phases that have a publisher. */
+    private abstract class Attached implements Phase {
+        final Publisher publisher;
+
+        Attached(Publisher publisher) {
+            this.publisher = publisher;
+        }
+
+        @Override
+        public int countBacklog() {
+            return publisher.countBacklog();
+        }
+
+        @Override
+        public void failed() {
+            detach(Stored.UNKNOWN).isRetry = true;
+        }
+
+        @Override
+        public void finish(boolean flush) {
+            if (!flush) {
+                publisher.stop();
+            }
+        }
+
+        /** Applies a watch response. Returns false if all offsets must be loaded again instead. */
+        boolean apply(RowPage page) {
+            // Revisions go back if Tidemark was restored from a backup.
+            if (page.revision < publisher.seen()) {
+                detach(Stored.UNKNOWN);
+                return false;
+            }
+            if (page.relist) {
+                publisher.distrustRecentWrites();
+                // Every offset in Tidemark counts as later, except over the changes that have not been sent.
+                detach(Stored.OVERFLOWED);
+                return false;
+            }
+            page.rows.forEach(row -> Rows.positions(row).keySet().forEach(queueId -> served.remove(row.key(), queueId)));
+            publisher.apply(page);
+            if (context.control.changesOffsets() && page.rows.stream().anyMatch(Row::replace)) {
+                // Tidemark holds a reset until a consumer has it, but forgets a delete with the next write.
+                saves.now();
+            }
+            return true;
+        }
+
+        /** Drops the publisher, and prepares the next merge. */
+        Origin detach(Stored stored) {
+            interrupted();
+            Origin origin = mergeAgain();
+            sequence = publisher.sequence();
+            origin.unsent.putAll(publisher.stop());
+            // After an overflow, Tidemark acknowledges marks without storing them.
+            long mark = stored == Stored.OVERFLOWED ? Version.FIRST_MARK : publisher.durableMark();
+            if (stored != Stored.UNKNOWN && mark != 0) {
+                origin.state = origin.state.preceding(new Version(origin.state.version.branch, mark));
+            }
+            return origin;
+        }
+    }
+
+    /** A request has failed. The publisher continues if the claim is still its own. */
+    private final class Reconnecting extends Attached {
+        Reconnecting(Publisher publisher) {
+            super(publisher);
+        }
+
+        @Override
+        public long step() throws IOException {
+            Set<String> deletedTopics = new HashSet<>(context.deletedTopics);
+            Claim claim = tidemark.describeClaim();
+            if (!claimant.holds(claim) || !publisher.isCurrent(claim)) {
+                // A higher token is a later master's. A lower one is from a backup.
+                detach(claim.token > status.token ? Stored.LATER : Stored.UNKNOWN);
+                return 0;
+            }
+            publisher.reconnected(claim);
+            // Tidemark's changes go first, so that they are not mistaken for being newer than the broker's backlog.
+            if (apply(tidemark.watch(publisher.seen(), 0))) {
+                context.deletedTopics.removeAll(deletedTopics);
+                phase = new Publishing(publisher);
+            }
+            return 0;
+        }
+    }
+
+    /** The publisher sends the broker's changes, and a watch receives those that are made in Tidemark. */
+    private final class Publishing extends Attached {
+        private final Environment.Watch watch;
+
+        Publishing(Publisher publisher) {
+            super(publisher);
+            this.watch = context.environment.watch(context.connect(), publisher.seen());
+        }
+
+        @Override
+        public void interrupted() {
+            watch.close();
+            phase = new Reconnecting(publisher);
+        }
+
+        @Override
+        public void finish(boolean flush) {
+            try {
+                if (flush) {
+                    // A copy of the store from before the stop must not pass for the result of a crash.
+                    context.store.recordSave(context.mark.read().version.mark);
+                    publisher.flush();
+                }
+            } catch (IOException e) {
+                context.logger.warn("the last changes are only in the broker's own file: " + e.getMessage());
+            } finally {
+                watch.close();
+                super.finish(flush);
+            }
+        }
+
+        @Override
+        public long step() throws IOException {
+            // Reconnecting reads all changes up to a topic's deletion.
+            boolean reconnects = !context.deletedTopics.isEmpty();
+            RowPage page = reconnects ? null : watch.poll();
+            // A watch needs no claim, so a reset may be meant for a master that has replaced this one.
+            if (reconnects || (page != null && page.rows.stream().anyMatch(Rows::isReset) && !claimant.holds(tidemark.describeClaim()))) {
+                interrupted();
+                return 0;
+            }
+            if (page != null && !apply(page)) {
+                return 0;
+            }
+            saves.ifDue();
+            if (lowered) {
+                // An offset from beyond its queue can come to depend on new messages without changing.
+                publisher.renewCheckpoint();
+            }
+            boolean written = publisher.step();
+            status.backlog = publisher.batchSize();
+            if (written) {
+                status.writtenNanos = context.nanos();
+                status.skipped = publisher.skipped().count();
+                status.skippedGroups = publisher.skipped().groups();
+                forecast.published(publisher.published());
+                status.cause = "";
+                status.state = Status.State.ATTACHED;
+                retryMillis = RETRY_MILLIS_MIN;
+            } else if (publisher.hasBatch()) {
+                updateBacklog();
+            }
+            return !publisher.hasBatch() ? IDLE_MILLIS : written ? 0 : BUSY_MILLIS;
+        }
+    }
+}
