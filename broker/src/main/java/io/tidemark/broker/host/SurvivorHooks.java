@@ -144,8 +144,8 @@ final class SurvivorHooks {
             return exchange.process();
         }
         long commit = (flags & FLAG_COMMIT) == 0 ? Pull.NO_COMMIT : Math.max(0, exchange.number("commitOffset"));
-        boolean isManual = (flags & (FLAG_COMMIT | FLAG_SUBSCRIPTION | FLAG_LITE_PULL)) == FLAG_SUBSCRIPTION;
-        Correction correction = survivors.pull(connection(exchange), position, new Pull(offset, commit, isManual));
+        boolean isStandalone = (flags & (FLAG_SUBSCRIPTION | FLAG_LITE_PULL)) == FLAG_SUBSCRIPTION;
+        Correction correction = survivors.pull(connection(exchange), position, new Pull(offset, commit, isStandalone));
         if (correction == null) {
             return exchange.process();
         }

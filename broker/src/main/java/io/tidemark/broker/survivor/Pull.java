@@ -9,12 +9,17 @@ public final class Pull {
     /** The offset that a push consumer commits with its pull, or {@link #NO_COMMIT}. */
     final long commit;
 
-    /** Whether the application or tool names the offset of each pull, so that any offset may be a seek. */
-    final boolean isManual;
+    /** Whether the pull brings its own subscription, so that it needs no heartbeat, and is not a lite pull consumer's. */
+    final boolean isStandalone;
 
-    public Pull(long offset, long commit, boolean isManual) {
+    public Pull(long offset, long commit, boolean isStandalone) {
         this.offset = offset;
         this.commit = commit;
-        this.isManual = isManual;
+        this.isStandalone = isStandalone;
+    }
+
+    /** Whether the application or tool names the offset of each pull, so that any offset may be a seek. */
+    boolean isManual() {
+        return isStandalone && commit == NO_COMMIT;
     }
 }

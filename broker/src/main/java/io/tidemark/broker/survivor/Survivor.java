@@ -96,12 +96,12 @@ final class Survivor {
         stalledNanos = hasPulled ? stalledNanos : nowNanos;
         hasPulled = true;
         staleMax = Math.max(staleMax, pull.offset);
-        boolean isDrained = pull.isManual || staleMin >= pull.offset;
+        boolean isDrained = pull.isManual() || staleMin >= pull.offset;
         if (phase == Phase.DRAINING && !isDrained && nowNanos - stalledNanos < stallNanosMax) {
             return Action.WAIT;
         }
         phase = Phase.SENT_BACK;
-        boolean restarts = isBeyondQueue && isDrained && (pull.isManual || pull.commit != Pull.NO_COMMIT);
+        boolean restarts = isBeyondQueue && isDrained && (pull.isManual() || pull.commit != Pull.NO_COMMIT);
         return restarts ? Action.RESTART : Action.CONTINUE;
     }
 }

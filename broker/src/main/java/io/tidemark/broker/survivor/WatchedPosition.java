@@ -94,9 +94,7 @@ final class WatchedPosition {
             return offset;
         }
         if (reader == null) {
-            // Programs that set a new group's offsets send no heartbeat.
-            boolean isConsumer = hadOffset || connection.clientId(position.group) != null;
-            Survivor survivor = isConsumer ? recognize(connection, offset) : null;
+            Survivor survivor = isConsumer(connection) ? recognize(connection, offset) : null;
             if (survivor == null) {
                 return offset;
             }
@@ -137,7 +135,7 @@ final class WatchedPosition {
     synchronized @Nullable Correction pull(Connection connection, Pull pull, long nowNanos) {
         Reader reader = find(connection);
         if (reader == null) {
-            reader = add(connection, recognize(connection, pull.offset));
+            reader = add(connection, !pull.isStandalone || isConsumer(connection) ? recognize(connection, pull.offset) : null);
         }
         Survivor survivor = reader.survivor;
         if (survivor != null && !survivor.isReading()) {
@@ -179,6 +177,11 @@ final class WatchedPosition {
         return survivor.sendBack(pull, watch.isBeyondQueue(position, pull.offset), stallNanosMax, nowNanos);
     }
 
+    /** Programs that set a new group's offsets send no heartbeat. */
+    private boolean isConsumer(Connection connection) {
+        return hadOffset || connection.clientId(position.group) != null;
+    }
+
     /** Returns a survivor if a client that appears with this offset must have it from an earlier master. */
     private @Nullable Survivor recognize(Connection connection, long offset) {
         dropClosed();
@@ -208,7 +211,7 @@ final class WatchedPosition {
 
     /** The broker moves a pull from beyond the queue anyway. For a group that has read here, it then takes the safer offset. */
     private boolean isSeek(Pull pull) {
-        return pull.isManual && !(hadOffset && watch.isBeyondQueue(position, pull.offset));
+        return pull.isManual() && !(hadOffset && watch.isBeyondQueue(position, pull.offset));
     }
 
     private boolean wasLookedUp(Reader reader, long offset) {

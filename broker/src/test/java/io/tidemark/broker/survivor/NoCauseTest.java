@@ -20,6 +20,14 @@ class NoCauseTest extends SurvivorsFixture {
     }
 
     @Test
+    void aProgramThatStartsANewGroupWithAPullIsServed() {
+        host.hasOffset = false;
+        promoteAndGrowTo(600);
+
+        assertThat(new Client("program", null).pullWithSubscription(500, 500)).isEqualTo(SERVED);
+    }
+
+    @Test
     void survivorOfAWholeLog() {
         promoteAndGrowTo(600);
         assertThat(consumer.commit(400)).isEqualTo(400);

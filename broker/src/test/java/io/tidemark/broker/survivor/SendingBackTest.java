@@ -15,6 +15,13 @@ class SendingBackTest extends SurvivorsFixture {
 
     /** A client of 4.9 that drops its queue takes it again only after 10 to 30 s, and ignores a reset meanwhile. */
     @Test
+    void aPushConsumerThatPostsItsSubscriptionBeforeItsHeartbeat() {
+        promoteAndGrowTo(600);
+
+        assertThat(new Client("consumer", null).pullWithSubscription(500, 500)).startsWith("continue at 400");
+    }
+
+    @Test
     void pushConsumerWithinTheQueueKeepsItsQueue() {
         promoteAndGrowTo(600);
         assertThat(survivor.push(500, 500)).isEqualTo("continue at 400, commit 400");

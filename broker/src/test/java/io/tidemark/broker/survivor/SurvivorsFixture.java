@@ -73,6 +73,10 @@ abstract class SurvivorsFixture {
             return pull(new Pull(offset, Pull.NO_COMMIT, true));
         }
 
+        String pullWithSubscription(long offset, long commit) {
+            return pull(new Pull(offset, commit, true));
+        }
+
         long commit(long offset) {
             return survivors.commit(this, POSITION, offset, false);
         }
