@@ -129,9 +129,12 @@
                         <configuration>
                             <targetClasses>
                                 <param>io.tidemark.broker.sync.decision.*</param>
+                                <param>io.tidemark.broker.sync.lineage.*</param>
                                 <param>io.tidemark.broker.sync.master.ClaimAcquirer</param>
                                 <param>io.tidemark.broker.sync.master.Merge</param>
+                                <param>io.tidemark.broker.sync.master.MergeReport</param>
                                 <param>io.tidemark.broker.sync.master.Preload</param>
+                                <param>io.tidemark.broker.sync.slave.MasterCopies</param>
                                 <param>io.tidemark.broker.sync.term.Standby</param>
                             </targetClasses>
                             <targetTests>

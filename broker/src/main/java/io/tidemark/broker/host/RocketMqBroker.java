@@ -158,10 +158,10 @@ final class RocketMqBroker implements Broker {
     }
 
     @Override
-    public long takeCut() {
-        long cut = endAtStart >= 0 ? Math.min(endAtStart, log.end()) : log.end();
+    public long takeLogEnd() {
+        long logEnd = endAtStart >= 0 ? Math.min(endAtStart, log.end()) : log.end();
         endAtStart = -1;
-        return cut;
+        return logEnd;
     }
 
     @Override

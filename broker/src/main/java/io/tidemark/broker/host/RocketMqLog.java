@@ -222,8 +222,8 @@ final class RocketMqLog implements MessageLog {
     }
 
     @Override
-    public boolean contains(String topic, int queueId, long offset, long cut) {
-        long end = clamp(topic, queueId, offset, cut);
+    public boolean contains(String topic, int queueId, long offset, long logEnd) {
+        long end = clamp(topic, queueId, offset, logEnd);
         // A DLedger member's queue may have lost entries; see resumeAt.
         return end == offset
                 || (config.isEnableDLegerCommitLog()
@@ -237,11 +237,11 @@ final class RocketMqLog implements MessageLog {
     }
 
     @Override
-    public long clamp(String topic, int queueId, long offset, long cut) {
+    public long clamp(String topic, int queueId, long offset, long logEnd) {
         long withinQueue = lower(topic, queueId, offset, null);
         // The log's end is read second. Otherwise a message that arrives in between would count as one from before the
         // cut.
-        return cut >= end() ? withinQueue : lower(topic, queueId, withinQueue, position -> position < cut);
+        return logEnd >= end() ? withinQueue : lower(topic, queueId, withinQueue, position -> position < logEnd);
     }
 
     /**
@@ -249,14 +249,14 @@ final class RocketMqLog implements MessageLog {
      * the other members, while consumers commit the offset that is stored in the message.
      */
     @Override
-    public long resumeAt(String topic, int queueId, long offset, long cut) {
+    public long resumeAt(String topic, int queueId, long offset, long logEnd) {
         if (staticTopicMapping != null && staticTopicMapping.invoke(topic) != null) {
             // A consumer would read a lowered offset as a logical one. The table and the store have physical offsets.
             return offset;
         }
         return config.isEnableDLegerCommitLog()
-                ? lower(topic, queueId, offset, position -> position < cut && storedOffset(position) < offset)
-                : clamp(topic, queueId, offset, cut);
+                ? lower(topic, queueId, offset, position -> position < logEnd && storedOffset(position) < offset)
+                : clamp(topic, queueId, offset, logEnd);
     }
 
     /**

@@ -135,7 +135,9 @@ final class WatchedPosition {
     synchronized @Nullable Correction pull(Connection connection, Pull pull, long nowNanos) {
         Reader reader = find(connection);
         if (reader == null) {
-            reader = add(connection, !pull.isStandalone || isConsumer(connection) ? recognize(connection, pull.offset) : null);
+            reader = add(
+                    connection,
+                    !pull.isStandalone || isConsumer(connection) ? recognize(connection, pull.offset) : null);
         }
         Survivor survivor = reader.survivor;
         if (survivor != null && !survivor.isReading()) {

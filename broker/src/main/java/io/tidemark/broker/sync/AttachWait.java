@@ -32,7 +32,7 @@ final class AttachWait {
         this.context = context;
         this.strict = strict;
         this.over = !context.control.changesOffsets();
-        this.roleNanos = context.nanos();
+        this.roleNanos = context.environment.nanos();
         this.checkedNanos = roleNanos;
         this.gate = new Gate(context.attachTimeoutNanos, gateMode(roleNanos));
     }
@@ -48,7 +48,7 @@ final class AttachWait {
         if (role.equals(Role.SLAVE)) {
             context.delivery.stopped();
         }
-        roleNanos = context.nanos();
+        roleNanos = context.environment.nanos();
         checkedNanos = roleNanos;
         graceNanos = OptionalLong.empty();
         gate.restart();
@@ -69,12 +69,12 @@ final class AttachWait {
         } else if (role.equals(Role.STARTING) && gate.hasDelayedFor(context.attachTimeoutNanos, nanos)) {
             // The broker accepts requests although the plug-in cannot tell its role.
             timeOut(term);
-            context.notices.raise(Notice.NO_ROLE, "address=" + context.broker.address());
+            context.notices.raise(Notice.NO_ROLE, "address=" + context.store.broker.address());
         }
         gate.update(gateMode(nanos), nanos);
         long heldNanos = context.delivery.poll(nanos);
         OwnProgress taken = term.taken();
-        context.services.advance(taken.cursors);
+        context.delivery.services.advance(taken.cursors);
         if (isOverdue(heldNanos, nanos) || (role.isMaster() && over)) {
             context.delivery.release(taken.delays);
         }

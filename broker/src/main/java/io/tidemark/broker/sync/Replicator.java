@@ -93,8 +93,8 @@ public final class Replicator {
         this.mode = mode;
         this.attachWait = new AttachWait(context, isStrict());
         this.gate = attachWait.gate;
-        this.reportedNanos = context.nanos();
-        this.journal = new StandbyJournal(context);
+        this.reportedNanos = context.environment.nanos();
+        this.journal = new StandbyJournal(context.store, context.environment, context.logger);
         this.term = new StartingTerm(context, journal.restore(), true);
     }
 
@@ -104,13 +104,13 @@ public final class Replicator {
      * @return false if the caller must serve the request now
      */
     public boolean delay(DelayedRequest request) {
-        return gate.delayUnlessOpen(request, context.nanos());
+        return gate.delayUnlessOpen(request, context.environment.nanos());
     }
 
     /** Like {@link #delay}, for a query of one position. A slave also delays the query while it asks Tidemark. */
     public boolean delayQuery(String row, int queueId, DelayedRequest request) {
         Predicate<Runnable> work = observes() || hasFailed() ? null : term.workBefore(row, queueId);
-        return work == null ? delay(request) : gate.delayFor(work, request, context.nanos());
+        return work == null ? delay(request) : gate.delayFor(work, request, context.environment.nanos());
     }
 
     /** Returns the offset that a query gets in place of the one in the broker's table, or null. */
@@ -142,7 +142,7 @@ public final class Replicator {
      */
     public void committed(String row, int queueId, @Nullable CommitListener listener) {
         term.committed(row, queueId);
-        context.touched.add(row, queueId);
+        context.store.touched.add(row, queueId);
         if (listener != null && !RowNames.isStorable(row)) {
             listener.notStorable();
             return;
@@ -151,7 +151,7 @@ public final class Replicator {
         // The consumers of an observing slave have started from its old copy, so their commits could undo a reset.
         boolean unconfirmed = observes() && state == Status.State.SLAVE;
         if (state != Status.State.DETACHED && state != Status.State.FENCED && !unconfirmed) {
-            context.commits.add(row, queueId, listener, context.nanos());
+            context.inbox.commits.add(row, queueId, listener, context.environment.nanos());
         } else if (listener != null) {
             listener.notDurable("the broker's Tidemark plug-in is " + state);
         }
@@ -159,9 +159,9 @@ public final class Replicator {
 
     /** Reports that a request has reset a row, or has moved one of its offsets back on purpose. */
     public void reset(String row) {
-        context.touched.addRow(row);
+        context.store.touched.addRow(row);
         term.reset(row);
-        context.retained.supersede(row::equals);
+        context.inbox.retained.supersede(row::equals);
         movedBack(row);
     }
 
@@ -173,8 +173,8 @@ public final class Replicator {
     /** Reports that a request has deleted a topic, and its rows if it had any. Waits for the disk. */
     public void deletedTopic(String topic) {
         term.deletedTopic(topic);
-        context.store.recordTopicDeleted(context.log.writtenEnd());
-        context.retained.supersede(row -> RowNames.topic(row).equals(topic));
+        context.store.record.recordTopicDeleted(context.store.log.writtenEnd());
+        context.inbox.retained.supersede(row -> RowNames.topic(row).equals(topic));
         // Another broker may have rows of the topic that this one lacks, and their offsets would skip a new topic's
         // messages.
         term.renewStamps(bucket -> true);
@@ -183,16 +183,16 @@ public final class Replicator {
     /** Reports that a request has deleted a group's offsets, which were in these rows. */
     public void deletedGroup(String group, Collection<String> rows) {
         List<String> retained =
-                context.retained.supersede(row -> RowNames.group(row).equals(group));
+                context.inbox.retained.supersede(row -> RowNames.group(row).equals(group));
         term.renewStamps(Stamps.bucketsOf(rows).or(Stamps.bucketsOf(retained)));
     }
 
     public AdminChanges adminChanges() {
-        return context.adminChanges;
+        return context.inbox.adminChanges;
     }
 
     public ResetsInFlight resetsInFlight() {
-        return context.resetsInFlight;
+        return context.inbox.resetsInFlight;
     }
 
     public boolean isStrict() {
@@ -227,14 +227,16 @@ public final class Replicator {
     }
 
     private Map<String, String> loggedFields() {
-        Map<String, String> fields = term.status.fields(state(), context.nanos());
+        Map<String, String> fields = term.status.fields(state(), context.environment.nanos());
         fields.put("tidemarkMode", observes() ? "observe" : "full");
         fields.put("tidemarkNotice", context.notices.latest());
         return fields;
     }
 
     private String cause() {
-        return hasFailed() ? "internal error" : term.status.cause.isEmpty() ? term.status.standbyFailure : term.status.cause;
+        return hasFailed()
+                ? "internal error"
+                : term.status.cause.isEmpty() ? term.status.standbyFailure : term.status.cause;
     }
 
     /** Predicts this broker's next promotion or restart. Compares the whole table, so it is not for the broker's threads. */
@@ -245,12 +247,12 @@ public final class Replicator {
             current = term;
             itsRole = role;
         }
-        Rehearsal rehearsal = new Rehearsal(context.log, term.status.skippedGroups);
+        Rehearsal rehearsal = new Rehearsal(context.store.log, term.status.skippedGroups);
         if (hasFailed()) {
             rehearsal.add(Risk.FAILED);
         } else if (observes()) {
             rehearsal.add(Risk.OBSERVING);
-        } else if (context.store.isFailing()) {
+        } else if (context.store.record.isFailing()) {
             rehearsal.add(Risk.UNRECORDED_SAVES);
         }
         if (stopped) {
@@ -277,18 +279,18 @@ public final class Replicator {
     /** Follows the role, advances the mark and ends timeouts. Never waits. Returns the next pause in milliseconds. */
     public long tick() {
         try {
-            followRole(context.broker.role());
+            followRole(context.store.broker.role());
             tickFailed = false;
         } catch (RuntimeException | Error e) {
             boolean first = !tickFailed;
             tickFailed = true;
-            gate.update(isStrict() ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
+            gate.update(isStrict() ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.environment.nanos());
             if (first) {
                 failed(e);
             }
             context.delivery.release(DelayOffsets.NONE);
         } finally {
-            context.commits.expire(context.nanos());
+            context.inbox.commits.expire(context.environment.nanos());
         }
         return tickFailed ? 10 * POLL_MILLIS : POLL_MILLIS;
     }
@@ -299,10 +301,10 @@ public final class Replicator {
             return;
         }
         // A promotion does not stop a copy that is in flight, so it can land on the new master.
-        if (!now.equals(role) || (role.isMaster() && context.mark.isReplaced())) {
+        if (!now.equals(role) || (role.isMaster() && context.store.mark.isReplaced())) {
             changeRole(now);
         }
-        long nanos = context.nanos();
+        long nanos = context.environment.nanos();
         attachWait.check(term, stepFailed, nanos);
         if (role.isMaster() && attachWait.isOver() && (justSaved || nanos - markedNanos >= MARK_NANOS)) {
             justSaved = false;
@@ -326,22 +328,26 @@ public final class Replicator {
         Standby standby = term.standby();
         replaceTerm(new StartingTerm(context, standby, false));
         if (!role.equals(Role.STARTING)) {
-            context.touched.restart();
-            context.resetsInFlight.clear();
-            context.commits.take().waiters.forEach(waiter -> waiter.fail("the broker's role changed"));
+            context.store.touched.restart();
+            context.inbox.resetsInFlight.clear();
+            context.inbox.commits.take().waiters.forEach(waiter -> waiter.fail("the broker's role changed"));
         }
         if (now.equals(Role.SLAVE)) {
-            context.deletedTopics.clear();
+            context.inbox.deletedTopics.clear();
         }
-        context.adminChanges.record(!now.equals(Role.SLAVE));
+        context.inbox.adminChanges.setRecording(!now.equals(Role.SLAVE));
         if (!started) {
-            context.vouchForLoadedTable(now);
+            context.store.trustLoadedTable(now);
             started = true;
         }
         if (!now.equals(Role.STARTING)) {
             acceptCopy(standby);
-            long cut = now.isMaster() && !now.equals(role) ? context.broker.takeCut() : context.log.end();
-            replaceTerm(now.isMaster() ? new MasterTerm(context, now, cut, standby, journal) : new SlaveTerm(context, standby, journal));
+            long logEnd =
+                    now.isMaster() && !now.equals(role) ? context.store.broker.takeLogEnd() : context.store.log.end();
+            replaceTerm(
+                    now.isMaster()
+                            ? new MasterTerm(context, now, logEnd, standby, journal)
+                            : new SlaveTerm(context, standby, journal));
         }
         role = now;
     }
@@ -358,13 +364,13 @@ public final class Replicator {
      * for it. That is no operator's edit, so it is trusted if the table that it replaced was.
      */
     private void acceptCopy(@Nullable Standby standby) {
-        if (context.mark.isReplaced()) {
+        if (context.store.mark.isReplaced()) {
             context.logger.info(
                     "RocketMQ has copied another broker's offsets into this broker; comparing them with Tidemark's");
-            context.mark.inheritTrust(context.store.id());
-            context.mark.acceptRow();
+            context.store.mark.inheritTrust(context.store.record.id());
+            context.store.mark.acceptRow();
             // The copied mark does not cover a row that only this broker had.
-            context.mark.set(TableState.CHANGED_ON_SLAVE);
+            context.store.mark.set(TableState.CHANGED_ON_SLAVE);
             if (standby != null) {
                 standby.copied();
             }
@@ -418,7 +424,7 @@ public final class Replicator {
     /** Records the saves that have ended. Waits for the disk. Returns the next pause in milliseconds. */
     public long recordSaves() {
         if (started) {
-            context.store.update();
+            context.store.record.update();
         }
         return POLL_MILLIS;
     }
@@ -433,8 +439,8 @@ public final class Replicator {
         term.saving();
         T rows = snapshot.get();
         // A broker that fails to start also rewrites its file, which must not make an operator's file the broker's.
-        if (started || context.store.source() == StoreRecord.Source.RECORDED) {
-            context.store.announce(rows);
+        if (started || context.store.record.source() == StoreRecord.Source.RECORDED) {
+            context.store.record.announce(rows);
         }
         justSaved = true;
         return rows;
@@ -444,7 +450,9 @@ public final class Replicator {
     public synchronized void stop() {
         if (!stopped) {
             stopped = true;
-            gate.update(isStrict() && !attachWait.isOver() ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
+            gate.update(
+                    isStrict() && !attachWait.isOver() ? Gate.Mode.CLOSED : Gate.Mode.OPEN,
+                    context.environment.nanos());
             term.stopping(attachWait.isOver());
         }
     }

@@ -60,6 +60,6 @@ final class StartingTerm extends Term {
 
     @Override
     public void timedOut() {
-        context.mark.set(TableState.CHANGED_ON_SLAVE);
+        context.store.mark.set(TableState.CHANGED_ON_SLAVE);
     }
 }

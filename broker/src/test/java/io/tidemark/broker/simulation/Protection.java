@@ -266,7 +266,7 @@ final class Protection {
         if (!checkpoints.values().stream().allMatch(broker.store::has)) {
             return Exemption.LOG_LACKS_CHECKPOINT;
         }
-        if (!checkpointHasMessage && (broker.isSlave() ? broker.store.readable : broker.takeCut()) > 0) {
+        if (!checkpointHasMessage && (broker.isSlave() ? broker.store.readable : broker.takeLogEnd()) > 0) {
             return Exemption.EMPTY_CHECKPOINT;
         }
         boolean isEmpty = broker.startedEmpty

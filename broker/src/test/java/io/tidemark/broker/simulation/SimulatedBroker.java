@@ -267,7 +267,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     }
 
     @Override
-    public long takeCut() {
+    public long takeLogEnd() {
         return cut;
     }
 

@@ -21,7 +21,7 @@ class AdminChangesTest extends TermFixture {
 
     private static AdminCommand reset(Running master, long offset) {
         AdminCommand command = command(AdminCommand.Kind.RESET);
-        try (AdminChanges.Request request = master.context.adminChanges.begin(ROW::equals)) {
+        try (AdminChanges.Request request = master.context.inbox.adminChanges.begin(ROW::equals)) {
             long before = master.broker.offset(ROW, 0);
             master.broker.commit(ROW, 0, offset);
             request.set(command, ROW, Map.of(0, before), Map.of(0, offset));
@@ -30,7 +30,7 @@ class AdminChangesTest extends TermFixture {
     }
 
     private static void skipOnServerSide(Running master) {
-        master.context.resetsInFlight.add(reset(master, 500), ROW, true, Map.of(0, 100L), Map.of(0, 500L));
+        master.context.inbox.resetsInFlight.add(reset(master, 500), ROW, true, Map.of(0, 100L), Map.of(0, 500L));
         master.run(1);
     }
 
@@ -53,7 +53,7 @@ class AdminChangesTest extends TermFixture {
     @Test
     void aChangeThatIsReadBeforeItsRequestEndsIsNotPublishedAnonymously() {
         Running master = attachedMaster();
-        try (AdminChanges.Request request = master.context.adminChanges.begin(ROW::equals)) {
+        try (AdminChanges.Request request = master.context.inbox.adminChanges.begin(ROW::equals)) {
             master.broker.remove(ROW);
             master.stepAfter(500);
             request.replaced(command(AdminCommand.Kind.DELETE), ROW, Map.of(0, 100L), Map.of());
@@ -67,7 +67,7 @@ class AdminChangesTest extends TermFixture {
     @Test
     void aRequestThatHangsDoesNotStopThePublishing() {
         Running master = attachedMaster();
-        AdminChanges.Request request = master.context.adminChanges.begin(ROW::equals);
+        AdminChanges.Request request = master.context.inbox.adminChanges.begin(ROW::equals);
         master.broker.commit(ROW, 0, 101);
         master.run(2);
         request.close();
@@ -98,7 +98,7 @@ class AdminChangesTest extends TermFixture {
         for (int i = 1; i <= AdminChanges.QUEUED_POSITIONS_MAX; i++) {
             reset(master, 100 + i);
         }
-        while (!master.context.adminChanges.isEmpty()) {
+        while (!master.context.inbox.adminChanges.isEmpty()) {
             master.stepAfter(1);
         }
         master.run(1);
@@ -173,7 +173,7 @@ class AdminChangesTest extends TermFixture {
     void aBackwardCommitIsARewindOnceTheConsumerHasConfirmedTheSkip() {
         Running master = attachedMaster();
         skipOnServerSide(master);
-        master.context.resetsInFlight.committed(ROW, 0, 500);
+        master.context.inbox.resetsInFlight.committed(ROW, 0, 500);
         master.broker.commit(ROW, 0, 104);
         master.run(1);
 
@@ -192,7 +192,7 @@ class AdminChangesTest extends TermFixture {
 
     @Test
     void onlyTheFirstCommitOfItsOffsetCarriesOutAClientSideReset() {
-        ResetsInFlight resets = attachedMaster().context.resetsInFlight;
+        ResetsInFlight resets = attachedMaster().context.inbox.resetsInFlight;
         AdminCommand command = command(AdminCommand.Kind.RESET);
         resets.add(command, ROW, false, Map.of(0, 100L), Map.of(0, 500L));
 

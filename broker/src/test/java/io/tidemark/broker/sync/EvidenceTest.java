@@ -76,8 +76,12 @@ class EvidenceTest extends RulesFixture {
         Evidence evidence = evidence(claim(1, 20, ""), table);
 
         assertThat(evidence.log).isEqualTo(relation);
-        boolean takesHigher = Decision.of(new Comparison(evidence, new Witness()).facts(ROW, 0, 1L, 2L, false)).isTaken();
-        assertThat(List.of(evidence.onLower().isTaken(), takesHigher, evidence.onMissing().isTaken()))
+        boolean takesHigher = Decision.of(new Comparison(evidence, new Witness()).facts(ROW, 0, 1L, 2L, false))
+                .isTaken();
+        assertThat(List.of(
+                        evidence.onLower().isTaken(),
+                        takesHigher,
+                        evidence.onMissing().isTaken()))
                 .containsExactly(takes.equals("all"), takes.matches("all|higher"), !takes.equals("none"));
         assertThat(evidence.provenPosition).isEqualTo(proven);
         assertThat(evidence.isComplete()).isEqualTo(relation == Evidence.Log.SAME);
@@ -91,7 +95,9 @@ class EvidenceTest extends RulesFixture {
         Witness witness = new Witness();
         witness.changed(null, row(ROW, 2, false), false);
 
-        assertThat(Decision.of(new Comparison(evidence, witness).facts(ROW, 0, 1L, 2L, false)).isTaken()).isFalse();
+        assertThat(Decision.of(new Comparison(evidence, witness).facts(ROW, 0, 1L, 2L, false))
+                        .isTaken())
+                .isFalse();
     }
 
     @ParameterizedTest

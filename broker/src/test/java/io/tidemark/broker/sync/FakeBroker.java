@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
 public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles, SavedFile {
     private static final int STORE_FIELD = 4;
 
-    final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();
+    public final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();
     private final Set<String> copied = new HashSet<>();
     final Set<String> pendingResets = ConcurrentHashMap.newKeySet();
     final FakeDelayLevels delayLevels = new FakeDelayLevels();
     final MemoryJournal standbyFile = new MemoryJournal();
     final List<OwnService> services = new ArrayList<>();
 
-    volatile Mode mode = Mode.FULL;
+    public volatile Mode mode = Mode.FULL;
     volatile Role role = Role.master(0);
-    volatile String address = "master:10911";
-    volatile long end = 1_000;
+    public volatile String address = "master:10911";
+    public volatile long end = 1_000;
     volatile long safe = Long.MAX_VALUE;
     volatile long lostEntries;
     /** The log position after which this broker's log has other messages than the first broker's. */
@@ -80,7 +80,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     }
 
     /** Copies another broker's rows, as a slave does. */
-    void copy(Map<String, Map<Integer, Long>> rows) {
+    public void copy(Map<String, Map<Integer, Long>> rows) {
         synchronized (copied) {
             table.putAll(rows);
             copied.addAll(rows.keySet());
@@ -116,7 +116,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
         end++;
     }
 
-    long offset(String row, int queueId) {
+    public long offset(String row, int queueId) {
         return table.getOrDefault(row, Map.of()).getOrDefault(queueId, -1L);
     }
 
@@ -142,7 +142,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     }
 
     @Override
-    public long takeCut() {
+    public long takeLogEnd() {
         return end;
     }
 
@@ -334,8 +334,8 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     }
 
     @Override
-    public boolean contains(String topic, int queueId, long offset, long cut) {
-        return clamp(topic, queueId, offset, cut) == offset;
+    public boolean contains(String topic, int queueId, long offset, long logEnd) {
+        return clamp(topic, queueId, offset, logEnd) == offset;
     }
 
     @Override
@@ -344,12 +344,12 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     }
 
     @Override
-    public long clamp(String topic, int queueId, long offset, long cut) {
-        return Math.min(offset, Math.min(cut, end));
+    public long clamp(String topic, int queueId, long offset, long logEnd) {
+        return Math.min(offset, Math.min(logEnd, end));
     }
 
     @Override
-    public long resumeAt(String topic, int queueId, long offset, long cut) {
-        return clamp(topic, queueId, offset - lostEntries, cut);
+    public long resumeAt(String topic, int queueId, long offset, long logEnd) {
+        return clamp(topic, queueId, offset - lostEntries, logEnd);
     }
 }

@@ -33,14 +33,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Tidemark's real table, with faults that a test switches on. Lists one row per page. Thread-safe. */
-final class FakeTidemark {
+public final class FakeTidemark {
 
     private final OffsetTable table = OffsetTable.empty(FormatLevel.NEWEST);
 
     /** Null after an edit. Saves a scan of the table for each page of a listing. */
     private @Nullable NavigableSet<String> cachedNames;
 
-    final List<String> notices = new CopyOnWriteArrayList<>();
+    public final List<String> notices = new CopyOnWriteArrayList<>();
 
     /** The admins' changes, and the rewinds and deletes of ordinary writes. */
     final List<String> events = new CopyOnWriteArrayList<>();
@@ -65,13 +65,13 @@ final class FakeTidemark {
     /** The number of writes that still succeed. */
     volatile int writesLeft = Integer.MAX_VALUE;
 
-    volatile long idleMillis;
+    public volatile long idleMillis;
     volatile String rejectedRow = "";
 
     /** While set, long polls return nothing, so that writes cross the changes that they would deliver. */
     volatile boolean watchDelayed;
 
-    long offset(String row, int queueId) {
+    public long offset(String row, int queueId) {
         return table.read(view -> view.offset(new PositionKey(key(row), queueId)));
     }
 
@@ -97,16 +97,16 @@ final class FakeTidemark {
         return claim == null ? "" : claim.claimant().owner();
     }
 
-    void set(String row, int queueId, long offset) {
+    public void set(String row, int queueId, long offset) {
         edit(editor -> editor.put(key(row), queueId, offset));
     }
 
-    void reset(String row, int queueId, long offset) {
+    public void reset(String row, int queueId, long offset) {
         edit(editor -> editor.putHeld(key(row), queueId, offset));
     }
 
     /** Replaces a row as a clone does, or deletes it if there are no positions. */
-    void replace(String row, Map<Integer, Long> positions) {
+    public void replace(String row, Map<Integer, Long> positions) {
         String key = key(row);
         edit(editor -> {
             // Only the removal of an existing row counts as a change of the whole row.
@@ -117,7 +117,7 @@ final class FakeTidemark {
     }
 
     /** Creates and deletes so many rows that the claim drops all its unseen changes. */
-    void overflow() {
+    public void overflow() {
         edit(editor -> {
             for (int i = 0; i <= UNSEEN_CHANGES_MAX; i++) {
                 editor.put(key("topic" + i + "@overflow"), 0, 0);
@@ -134,7 +134,7 @@ final class FakeTidemark {
         });
     }
 
-    Tidemark connect() {
+    public Tidemark connect() {
         return new Connection();
     }
 

@@ -127,7 +127,7 @@ class ForcedFlushTest extends TermFixture {
             consumeNewMessage(broker.end);
             master.stepAfter(30);
             assertThat(broker.forcedEnd).isEqualTo(end);
-            master.context.store.recordSave(0);
+            master.context.store.record.recordSave(0);
         }
     }
 }

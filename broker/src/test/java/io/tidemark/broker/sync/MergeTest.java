@@ -195,7 +195,7 @@ class MergeTest extends TermFixture {
         tidemark.down = false;
         assertThat(tidemark.rowNames()).hasSizeBetween(2, 11_999);
 
-        assertThat(start(new FakeBroker()).context.hasOffsets()).isFalse();
+        assertThat(start(new FakeBroker()).context.store.hasOffsets()).isFalse();
     }
 
     @Test
@@ -251,7 +251,7 @@ class MergeTest extends TermFixture {
         FakeBroker stale = staleCopyBefore(500);
         tidemark.down = true;
         Running second = start(stale);
-        second.context.touched.add(ROW, 0);
+        second.context.store.touched.add(ROW, 0);
         tidemark.down = false;
         assertThat(second.run(1).query()).isEqualTo(100);
     }
@@ -362,7 +362,7 @@ class MergeTest extends TermFixture {
 
     @Test
     void anUnseenCommitWinsOverTheTableOfACleanStop() {
-        first.context.mark.advanceLocally();
+        first.context.store.mark.advanceLocally();
         tidemark.set(ROW, 0, 900);
         assertThat(start(first.broker.saved()).broker.offset(ROW, 0)).isEqualTo(900);
     }

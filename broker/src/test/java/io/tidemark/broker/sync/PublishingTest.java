@@ -86,7 +86,7 @@ class PublishingTest extends TermFixture {
     void aCommitThatDoesNotBecomeDurableTimesOut() {
         tidemark.down = true;
         CommitResult result = master.commitAndWait(ROW, 200);
-        master.run(3).context.commits.expire(master.context.nanos());
+        master.run(3).context.inbox.commits.expire(master.context.environment.nanos());
         assertThat(result.text).contains("timed out");
     }
 
@@ -236,7 +236,7 @@ class PublishingTest extends TermFixture {
     @Test
     void onewayCommitsWaitForTheNextScanButSynchronousOnesDoNot() {
         master.broker.commit(ROW, 0, 101);
-        master.context.commits.add(ROW, 0, null, master.context.nanos());
+        master.context.inbox.commits.add(ROW, 0, null, master.context.environment.nanos());
         master.stepAfter(10);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
         master.stepAfter(20);

@@ -16,11 +16,11 @@ import java.util.List;
  * Stages the inputs of a decision directly. Tidemark's offsets have the version 2:20, descend from 1:10 and 9:5, have the stamp 7, and
  * have seen the revision 10. The broker's log ends at 1,000.
  */
-abstract class RulesFixture extends TermFixture {
-    final FakeBroker broker = new FakeBroker();
-    Context context = contextOf(broker);
+public abstract class RulesFixture extends TermFixture {
+    public final FakeBroker broker = new FakeBroker();
+    public Context context = contextOf(broker);
 
-    static Lineage lineage(long branch, long mark, long stamp, Checkpoint... checkpoints) {
+    public static Lineage lineage(long branch, long mark, long stamp, Checkpoint... checkpoints) {
         List<Version> versions = List.of(new Version(branch, mark), new Version(1, 10), new Version(9, 5));
         return new Lineage(
                 "east",
@@ -35,12 +35,12 @@ abstract class RulesFixture extends TermFixture {
                 0);
     }
 
-    static Claim claim(long token, long mark, String lineage) {
+    public static Claim claim(long token, long mark, String lineage) {
         return new Claim(token, 0, 1, mark, 0, mark, 0, 900, 0, "other:10911", false, lineage);
     }
 
     /** Returns a claim whose offsets the broker's log proves up to 900, up to 500, or not at all. */
-    static Claim claim(Evidence.Log log) {
+    public static Claim claim(Evidence.Log log) {
         return switch (log) {
             case SAME -> claim(1, 20, lineage(2, 20, 7, new Checkpoint(900, 1)).format());
             case SHORT ->
@@ -65,7 +65,7 @@ abstract class RulesFixture extends TermFixture {
      *   <li>{@code replaced}: it is untrusted; {@code unmerged}: it was never merged
      * </ul>
      */
-    TableState table(String text) {
+    public TableState table(String text) {
         List<String> words = List.of(text.split("[ :]+"));
         Version version = new Version(Long.parseLong(words.get(0)), Long.parseLong(words.get(1)));
         long flags = (words.contains("lost") ? TableState.LOST : 0)
@@ -74,23 +74,23 @@ abstract class RulesFixture extends TermFixture {
         return new TableState(
                 version,
                 !words.contains("unmerged"),
-                words.contains("replaced") ? 0 : context.store.id(),
+                words.contains("replaced") ? 0 : context.store.record.id(),
                 words.contains("seen") ? 10 : 5,
                 flags,
                 new Stamps(bucket -> words.contains("same") ? 7 : 8),
                 words.contains("sent") ? new Version(1, 10) : version);
     }
 
-    Evidence evidence(Claim claim, String table) {
+    public Evidence evidence(Claim claim, String table) {
         TableState own = table(table);
-        return new Evidence(broker, context.store, claim, own, own.merged, broker.end, broker.mode);
+        return new Evidence(broker, context.store.record, claim, own, own.merged, broker.end, broker.mode);
     }
 
-    static Row row(String name, long offset, boolean held) {
+    public static Row row(String name, long offset, boolean held) {
         return new Row(name, false, new int[] {0}, new long[] {offset}, new boolean[] {held});
     }
 
-    static String text(Version version) {
+    public static String text(Version version) {
         return version.branch + ":" + version.mark;
     }
 }

@@ -21,8 +21,7 @@ class SlaveTermTest extends TermFixture {
 
     private void lookUp() {
         AtomicBoolean done = new AtomicBoolean();
-        assertThat(slave.lookUp(ROW, () -> done.set(true)))
-                .isTrue();
+        assertThat(slave.lookUp(ROW, () -> done.set(true))).isTrue();
         slave.run(1);
         assertThat(done).isTrue();
     }
@@ -69,7 +68,7 @@ class SlaveTermTest extends TermFixture {
     @ParameterizedTest
     @CsvSource({"100, 300", "101, 100"})
     void commitsThatPassMessagesFromBeforeATopicsDeletionAreNotPassedOn(long deletedAt, long stored) {
-        master.context.store.recordTopicDeleted(deletedAt);
+        master.context.store.record.recordTopicDeleted(deletedAt);
         master.run(2);
         slave.run(1);
         slave.commitAndWait(ROW, 300);

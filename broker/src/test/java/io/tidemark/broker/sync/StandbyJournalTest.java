@@ -54,7 +54,11 @@ class StandbyJournalTest extends TermFixture {
 
     private Running restart(FakeBroker broker, Role role) {
         Context context = contextOf(inRole(broker, role));
-        return new Running(broker, context, new StandbyJournal(context).restore()).run(1);
+        return new Running(
+                        broker,
+                        context,
+                        new StandbyJournal(context.store, context.environment, context.logger).restore())
+                .run(1);
     }
 
     private long promotedAlone(FakeBroker broker) {

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 
 /** Runs terms step by step on a simulated clock. */
-abstract class TermFixture {
-    static final String ROW = "orders@billing";
+public abstract class TermFixture {
+    public static final String ROW = "orders@billing";
     static final String OTHER = "orders@audit";
 
-    final FakeTidemark tidemark = new FakeTidemark();
-    final RecordedLog log = new RecordedLog();
+    public final FakeTidemark tidemark = new FakeTidemark();
+    public final RecordedLog log = new RecordedLog();
     private final List<Running> started = new ArrayList<>();
     private long millis = 1_000_000;
 
@@ -73,17 +73,17 @@ abstract class TermFixture {
         Running(FakeBroker broker, Context context, @Nullable Standby standby) {
             this.broker = broker;
             this.context = context;
-            this.journal = new StandbyJournal(context);
+            this.journal = new StandbyJournal(context.store, context.environment, context.logger);
             this.term = broker.role.equals(Role.SLAVE)
                     ? new SlaveTerm(context, standby, journal)
-                    : new MasterTerm(context, broker.role, broker.takeCut(), standby, journal);
+                    : new MasterTerm(context, broker.role, broker.takeLogEnd(), standby, journal);
             started.add(this);
         }
 
         /** Makes this slave the master without a restart, and runs it for a second. */
         Running promote(long epoch) {
             term.abort();
-            context.touched.restart();
+            context.store.touched.restart();
             broker.role = Role.master(epoch);
             return new Running(broker, context, term.standby()).run(1);
         }
@@ -96,7 +96,7 @@ abstract class TermFixture {
                 }
                 for (int step = 0; step < 10; step++) {
                     millis += 100;
-                    context.store.update();
+                    context.store.record.update();
                     if (term instanceof SlaveTerm slave) {
                         slave.follow();
                     }
@@ -129,7 +129,7 @@ abstract class TermFixture {
             CommitResult result = new CommitResult();
             term.beforeChange(row);
             broker.commit(row, 0, offset);
-            context.commits.add(row, 0, result, context.nanos());
+            context.inbox.commits.add(row, 0, result, context.environment.nanos());
             return result;
         }
 
@@ -148,13 +148,13 @@ abstract class TermFixture {
         }
     }
 
-    Context contextOf(FakeBroker broker) {
+    public Context contextOf(FakeBroker broker) {
         Context context = new Context(broker, tidemark::connect, 2_000, broker.mode, environment, log);
-        context.vouchForLoadedTable(broker.role);
+        context.store.trustLoadedTable(broker.role);
         return context;
     }
 
-    void pass(long pauseMillis) {
+    public void pass(long pauseMillis) {
         millis += pauseMillis;
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Feeds a standby directly. */
 class WitnessTest extends RulesFixture {
-    private final Standby standby = new Standby(context, null);
+    private final Standby standby = new Standby(context.store, context.environment, null);
     private final Witness witness = standby.witness;
 
     private static StoredState state(long token, long branch, long mark, long stamp, long position, Row... rows) {
@@ -58,7 +58,7 @@ class WitnessTest extends RulesFixture {
             long offset,
             Witness.Change seen,
             boolean sawMaster) {
-        context.mark.replace(context.mark.read(), table(table));
+        context.store.mark.replace(context.store.mark.read(), table(table));
         standby.receive(state(1, 2, 20, 7, 900, row(ROW, 100, false)), true);
         if (copied) {
             standby.copied();

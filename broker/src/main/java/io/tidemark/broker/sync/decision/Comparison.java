@@ -28,7 +28,8 @@ public final class Comparison {
      */
     public Facts facts(String row, int queueId, @Nullable Long own, @Nullable Long stored, boolean byOthers) {
         Witness.Change change = witness.of(row, queueId);
-        // A slave's position that is missing, or has no reset on record, yields to a live master as it does to each copy.
+        // A slave's position that is missing, or has no reset on record, yields to a live master as it does to each
+        // copy.
         boolean yields = witness.sawMaster() && (own == null || ownStamps.of(Stamps.bucket(row)) == Stamps.UNKNOWN);
         // Tidemark also lacks the positions that it has rejected, and those of a table that it has never had.
         boolean mayBeUnsent =
@@ -52,7 +53,8 @@ public final class Comparison {
     /** Whether the resets that Tidemark holds for a row are meant for this broker. One that it saw as a slave is. */
     public boolean acceptsChanges(Row stored) {
         return evidence.acceptsChanges(stored.key())
-                || IntStream.range(0, stored.size()).anyMatch(i -> stored.held(i) && sawReset(stored.key(), stored.queueId(i)));
+                || IntStream.range(0, stored.size())
+                        .anyMatch(i -> stored.held(i) && sawReset(stored.key(), stored.queueId(i)));
     }
 
     public boolean hasServedReset(String row, int queueId) {

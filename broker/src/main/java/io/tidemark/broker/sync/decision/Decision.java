@@ -27,7 +27,8 @@ public final class Decision {
     /** Decides a position. This pure function is the only one that does. */
     public static Decision of(Facts facts) {
         Rule rule = Rule.first(facts.bits);
-        return new Decision(facts, rule, facts.has(Fact.HELD) ? rule.difference : Rule.first(facts.bits & ~VETOES).difference);
+        return new Decision(
+                facts, rule, facts.has(Fact.HELD) ? rule.difference : Rule.first(facts.bits & ~VETOES).difference);
     }
 
     /** Whether the broker takes Tidemark's offset or delete. */

@@ -52,7 +52,8 @@ public final class Descent {
             return comparison.ownStamps;
         }
         // A bucket that is kept as a whole still agrees with the table's other copies.
-        boolean keepsAll = evidence.isTrusted() && !evidence.onMissing().difference.isLater();
+        boolean keepsAll =
+                evidence.isTrusted() && !evidence.onMissing().difference.isLater();
         Stamps stored = evidence.lineage.stamps;
         return stored.with(
                 contested::get,
@@ -66,10 +67,14 @@ public final class Descent {
         TableState own = evidence.own;
         Lineage lineage = evidence.lineage;
         Stamps stamps = lineage.stamps.with(
-                bucket -> contested.get(bucket) || lineage.stamps.of(bucket) == Stamps.UNKNOWN, comparison.ownStamps::of);
+                bucket -> contested.get(bucket) || lineage.stamps.of(bucket) == Stamps.UNKNOWN,
+                comparison.ownStamps::of);
         boolean precedes = !leads && !lineage.versions.isEmpty();
-        TableState related = precedes ? own.preceding(lineage.latest()) : evidence.isTrusted() ? own : own.unversioned();
-        long seen = comparison.witness.sawMaster() ? Math.min(own.seen, lineage.seen) : own.seen;
-        return related.withResets(stamps, related.lastReset).with(related.merged, own.store, seen);
+        TableState related =
+                precedes ? own.preceding(lineage.latest()) : evidence.isTrusted() ? own : own.unversioned();
+        long appliedRevision = comparison.witness.sawMaster()
+                ? Math.min(own.appliedRevision, lineage.appliedRevision)
+                : own.appliedRevision;
+        return related.withResets(stamps, related.lastReset).with(related.merged, own.store, appliedRevision);
     }
 }

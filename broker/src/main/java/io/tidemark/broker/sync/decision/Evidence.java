@@ -74,22 +74,24 @@ public final class Evidence {
 
     /**
      * @param own the table's row when the broker got its role
-     * @param cut the end of the log at that time
+     * @param logEnd the end of the log at that time
      */
-    public Evidence(Broker broker, StoreRecord store, Claim claim, TableState own, boolean merged, long cut, Mode mode) {
+    public Evidence(
+            Broker broker, StoreRecord store, Claim claim, TableState own, boolean merged, long logEnd, Mode mode) {
         this.claim = claim;
         this.own = own;
         this.messages = broker.log();
         this.cluster = Lineage.clusterName(broker.cluster());
         relation = claim.lineage.isEmpty()
-                ? WithoutLineage.relate(claim, own, broker, cut)
-                : Relation.of(Lineage.parse(claim.lineage), own, messages, cut, store.id());
+                ? WithoutLineage.relate(claim, own, broker, logEnd)
+                : Relation.of(Lineage.parse(claim.lineage), own, messages, logEnd, store.id());
         lineage = relation.lineage;
         log = relation.log;
         provenPosition = relation.provenPosition;
         boolean trusted = own.store == store.id() && !store.isOlderThan(lineage);
         table = !trusted ? Table.REPLACED : relation.lacksPopRecords ? Table.LACKS_POP_RECORDS : relation.order;
-        boolean isNew = relation.order == Table.NEWER || (table == Table.EQUAL && own.version.mark >= lineage.latest().mark);
+        boolean isNew =
+                relation.order == Table.NEWER || (table == Table.EQUAL && own.version.mark >= lineage.latest().mark);
         facts = Facts.NONE
                 .with(Fact.UNCLAIMED, log == Log.UNCLAIMED)
                 .with(Fact.SAME_LOG, log == Log.SAME)

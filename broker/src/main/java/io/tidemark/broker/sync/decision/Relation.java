@@ -31,13 +31,13 @@ final class Relation {
     /** Whether a master may have received a reset from Tidemark that the table lacks. */
     boolean lacksRevision;
 
-    static Relation of(Lineage stored, TableState own, MessageLog messages, long cut, long store) {
+    static Relation of(Lineage stored, TableState own, MessageLog messages, long logEnd, long store) {
         Relation relation = new Relation();
         List<Checkpoint> proven = new ArrayList<>(stored.checkpoints);
-        while (!proven.isEmpty() && !proven.get(0).isIn(messages, cut)) {
+        while (!proven.isEmpty() && !proven.get(0).isIn(messages, logEnd)) {
             proven.remove(0);
         }
-        relation.lineage = stored.withCheckpoints(proven);
+        relation.lineage = stored.with(proven, stored.versions);
         relation.provenPosition = proven.isEmpty() ? 0 : proven.get(0).position;
         if (!proven.isEmpty() && proven.size() == stored.checkpoints.size()) {
             relation.log = Evidence.Log.SAME;
@@ -49,7 +49,7 @@ final class Relation {
         relation.includesResets = stored.markOn(own.lastReset.branch) >= Math.max(1, own.lastReset.mark)
                 || (relation.order == Evidence.Table.OLDER && !own.hasUnmasteredReset());
         relation.isOnLatestBranch = stored.indexOf(own.version.branch) == 0;
-        relation.lacksRevision = own.seen < stored.seen;
+        relation.lacksRevision = own.appliedRevision < stored.appliedRevision;
         return relation;
     }
 

@@ -57,7 +57,9 @@ public final class StoredState {
         // The rows are only known to include the earlier mark.
         return onlyProgress
                 ? new StoredState(
-                        after.with(last.withVersions(first.versions).format(), after.logPosition), after.token, rows)
+                        after.with(last.with(last.checkpoints, first.versions).format(), after.logPosition),
+                        after.token,
+                        rows)
                 : null;
     }
 
@@ -67,9 +69,9 @@ public final class StoredState {
         for (Row row : rows.values()) {
             String name = row.key();
             if (table.hasAll(row)) {
- continue;
- }
- for (int i = 0; i < row.size(); i++) {
+                continue;
+            }
+            for (int i = 0; i < row.size(); i++) {
                 int queueId = row.queueId(i);
                 Facts facts = comparison.facts(name, queueId, table.get(name, queueId), row.offset(i), row.held(i));
                 Decision decision = row.held(i) ? Decision.of(facts) : decider.decide(name, queueId, facts);

@@ -15,12 +15,12 @@ import java.util.Collections;
 final class WithoutLineage {
     private WithoutLineage() {}
 
-    static Relation relate(Claim claim, TableState own, Broker broker, long cut) {
+    static Relation relate(Claim claim, TableState own, Broker broker, long logEnd) {
         Relation relation = new Relation();
-        relation.lineage =
-                Lineage.EMPTY.withVersions(Collections.singletonList(new Version(Version.UNKNOWN_BRANCH, claim.mark)));
-        relation.provenPosition = claim.mark == 0 ? cut : Math.min(cut, claim.logPosition);
-        relation.log = log(claim, cut);
+        relation.lineage = Lineage.EMPTY.with(
+                Collections.emptyList(), Collections.singletonList(new Version(Version.UNKNOWN_BRANCH, claim.mark)));
+        relation.provenPosition = claim.mark == 0 ? logEnd : Math.min(logEnd, claim.logPosition);
+        relation.log = log(claim, logEnd);
         relation.lacksPopRecords = broker.hasLocalPopRecords() && broker.isReplica();
         relation.order = order(claim, own);
         relation.includesResets = relation.order == Evidence.Table.OLDER || relation.order == Evidence.Table.EQUAL;
@@ -29,14 +29,14 @@ final class WithoutLineage {
         return relation;
     }
 
-    private static Evidence.Log log(Claim claim, long cut) {
+    private static Evidence.Log log(Claim claim, long logEnd) {
         if (claim.mark == 0) {
             return Evidence.Log.UNCLAIMED;
         }
-        if ((claim.logPosition == 0) != (cut == 0)) {
+        if ((claim.logPosition == 0) != (logEnd == 0)) {
             return Evidence.Log.OTHER;
         }
-        return claim.logPosition <= cut ? Evidence.Log.SAME : Evidence.Log.SHORT;
+        return claim.logPosition <= logEnd ? Evidence.Log.SAME : Evidence.Log.SHORT;
     }
 
     private static Evidence.Table order(Claim claim, TableState own) {

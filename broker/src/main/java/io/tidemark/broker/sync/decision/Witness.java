@@ -30,7 +30,7 @@ public final class Witness {
 
     private final Set<String> deletedRows = new HashSet<>();
 
-    /** By row name and queue id, the {@link Lineage#seen} under which a consumer got a held reset from the slave. */
+    /** By row name and queue id, the {@link Lineage#appliedRevision} under which a consumer got a held reset from the slave. */
     private final Map<String, Map<Integer, Long>> servedResets = new HashMap<>();
 
     private long branch = Version.UNKNOWN_BRANCH;
@@ -115,13 +115,13 @@ public final class Witness {
     }
 
     public void servedReset(String row, int queueId, Lineage lineage) {
-        servedResets.computeIfAbsent(row, name -> new HashMap<>()).put(queueId, lineage.seen);
+        servedResets.computeIfAbsent(row, name -> new HashMap<>()).put(queueId, lineage.appliedRevision);
     }
 
     /** Whether a consumer got a position's reset from the slave, and no master has received another reset since. */
     public boolean hasServedReset(String row, int queueId, Lineage lineage) {
         return Objects.equals(
-                servedResets.getOrDefault(row, Collections.emptyMap()).get(queueId), lineage.seen);
+                servedResets.getOrDefault(row, Collections.emptyMap()).get(queueId), lineage.appliedRevision);
     }
 
     /** Forgets a position that a client has set on the slave. */

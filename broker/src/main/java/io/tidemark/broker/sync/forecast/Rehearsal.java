@@ -79,7 +79,8 @@ public final class Rehearsal {
                 }
                 boolean isDeclined = row.held(i)
                         ? !comparison.acceptsChanges(row)
-                        : Decision.of(comparison.facts(row.key(), row.queueId(i), own, row.offset(i), false)).difference == Difference.DOUBT;
+                        : Decision.of(comparison.facts(row.key(), row.queueId(i), own, row.offset(i), false)).difference
+                                == Difference.DOUBT;
                 long repeats = Repeats.between(log, row.key(), row.queueId(i), own, row.offset(i));
                 repeatsWithout += repeats;
                 if (!isStorable) {

@@ -2,8 +2,10 @@ package io.tidemark.broker.sync.journal;
 
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.TableState;
+import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.JournalFile;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Row;
 import java.io.IOException;
@@ -32,7 +34,9 @@ public final class StandbyJournal {
     /** The file starts again once its changes are larger than this, and than its first record. */
     private static final long CHANGE_BYTES_MIN = 1 << 20;
 
-    private final Context context;
+    private final OwnStore store;
+    private final Environment environment;
+    private final PluginLog logger;
     private final JournalFile file;
 
     /** The standby whose states the file has; null if the next write must replace the file. */
@@ -44,16 +48,18 @@ public final class StandbyJournal {
     private boolean deleted;
     private boolean failing;
 
-    public StandbyJournal(Context context) {
-        this.context = context;
-        this.file = context.broker.files().standbyFile();
-        this.dueNanos = context.nanos();
+    public StandbyJournal(OwnStore store, Environment environment, PluginLog logger) {
+        this.store = store;
+        this.environment = environment;
+        this.logger = logger;
+        this.file = store.broker.files().standbyFile();
+        this.dueNanos = environment.nanos();
     }
 
     /** Returns a standby with the newest recorded state that the log proves, or null. Must be called before the broker has a role. */
     public synchronized @Nullable Standby restore() {
-        TableState table = context.mark.read();
-        if (table.store != context.store.id() || table.has(TableState.LOST)) {
+        TableState table = store.mark.read();
+        if (table.store != store.record.id() || table.has(TableState.LOST)) {
             // The table was lost, edited or written without the plug-in, so nothing shows that the file is the later of
             // the two.
             return null;
@@ -62,12 +68,12 @@ public final class StandbyJournal {
         try {
             JournalCodec.decode(file.read(), changes);
         } catch (IOException e) {
-            context.logger.info("tidemark.standby is unreadable after records=" + changes.size()
+            logger.info("tidemark.standby is unreadable after records=" + changes.size()
                     + ", as it can be after a crash; ignoring the rest: " + e);
         }
         // A power cut can take more from the log than from this file.
         int proven = changes.size();
-        while (proven > 0 && !Standby.isProven(changes.get(proven - 1), context.log)) {
+        while (proven > 0 && !Standby.isProven(changes.get(proven - 1), store.log)) {
             proven--;
         }
         if (proven == 0) {
@@ -76,12 +82,12 @@ public final class StandbyJournal {
         Map<String, Row> rows = new HashMap<>();
         changes.subList(0, proven).forEach(change -> rows.putAll(change.rows));
         rows.values().removeIf(row -> row.size() == 0);
-        return new Standby(context, changes.get(proven - 1).withRows(rows));
+        return new Standby(store, environment, changes.get(proven - 1).withRows(rows));
     }
 
     /** Records a slave's state if it has changed, unless the pause after the last write still lasts. */
     public synchronized void recordIfDue(Standby standby) {
-        if (context.nanos() - dueNanos >= 0) {
+        if (environment.nanos() - dueNanos >= 0) {
             record(standby);
         }
     }
@@ -99,7 +105,7 @@ public final class StandbyJournal {
             int written = rewrites ? rewrite(change) : append(change);
             recorded = standby;
             failing = false;
-            dueNanos = context.nanos() + Math.min(written * PAUSE_NANOS_PER_BYTE, PAUSE_NANOS_MAX);
+            dueNanos = environment.nanos() + Math.min(written * PAUSE_NANOS_PER_BYTE, PAUSE_NANOS_MAX);
         } catch (IOException e) {
             report(
                     "cannot write tidemark.standby; if this slave lags and is promoted by a restart, messages repeat",
@@ -137,10 +143,10 @@ public final class StandbyJournal {
     }
 
     private void report(String problem, IOException cause) {
-        dueNanos = context.nanos() + PAUSE_NANOS_MAX;
+        dueNanos = environment.nanos() + PAUSE_NANOS_MAX;
         if (!failing) {
             failing = true;
-            context.logger.error(problem, cause);
+            logger.error(problem, cause);
         }
     }
 }

@@ -18,8 +18,8 @@ public final class Checkpoint {
         return new Checkpoint(position, position == 0 ? 0 : log.digest(position));
     }
 
-    /** Whether a log starts with this prefix. The empty prefix proves nothing, so it is in no log that had messages at {@code cut}. */
-    public boolean isIn(MessageLog log, long cut) {
-        return position == 0 ? cut == 0 : digest != MessageLog.NONE && log.digest(position) == digest;
+    /** Whether a log starts with this prefix. The empty prefix proves nothing, so it is in no log that had messages at {@code logEnd}. */
+    public boolean isIn(MessageLog log, long logEnd) {
+        return position == 0 ? logEnd == 0 : digest != MessageLog.NONE && log.digest(position) == digest;
     }
 }

@@ -39,8 +39,8 @@ public final class Lineage {
     public final long store;
     /** See {@link StoreRecord#saves}. */
     final long saves;
-    /** See {@link TableState#seen}. */
-    public final long seen;
+    /** See {@link TableState#appliedRevision}. */
+    public final long appliedRevision;
     /** Whether the offsets also depend on POP records that only the master's store has. */
     public final boolean localPopRecords;
     /** The prefix of the log that the offsets depend on, and then shorter ones. Empty if the log is unknown. */
@@ -63,7 +63,7 @@ public final class Lineage {
             String cluster,
             long store,
             long saves,
-            long seen,
+            long appliedRevision,
             boolean localPopRecords,
             List<Checkpoint> checkpoints,
             List<Version> versions,
@@ -77,42 +77,25 @@ public final class Lineage {
         this.cluster = cluster;
         this.store = store;
         this.saves = saves;
-        this.seen = seen;
+        this.appliedRevision = appliedRevision;
         this.localPopRecords = localPopRecords;
         this.checkpoints = checkpoints;
         this.versions = versions.subList(0, Math.min(versions.size(), VERSIONS_MAX));
     }
 
-    public Lineage withCheckpoints(List<Checkpoint> others) {
+    public Lineage with(List<Checkpoint> prefixes, List<Version> ancestry) {
+        OwnProgress progress = new OwnProgress(delays, cursors);
         return new Lineage(
                 cluster,
                 store,
                 saves,
-                seen,
+                appliedRevision,
                 localPopRecords,
-                others,
-                versions,
-                progress(),
+                prefixes,
+                ancestry,
+                progress,
                 stamps,
                 topicDeletedPosition);
-    }
-
-    public Lineage withVersions(List<Version> others) {
-        return new Lineage(
-                cluster,
-                store,
-                saves,
-                seen,
-                localPopRecords,
-                checkpoints,
-                others,
-                progress(),
-                stamps,
-                topicDeletedPosition);
-    }
-
-    private OwnProgress progress() {
-        return new OwnProgress(delays, cursors);
     }
 
     /** Returns a cluster's name in printable ASCII without blanks. */
@@ -179,7 +162,7 @@ public final class Lineage {
     public String format() {
         StringBuilder text = new StringBuilder(256).append("1 cluster=").append(cluster);
         appendPair(text.append(" store="), store, saves);
-        text.append(" seen=").append(Long.toString(seen, RADIX));
+        text.append(" seen=").append(Long.toString(appliedRevision, RADIX));
         text.append(" pop=").append(localPopRecords ? 1 : 0).append(" log=");
         checkpoints.forEach(
                 prefix -> appendPair(text, prefix.position, prefix.digest).append(','));

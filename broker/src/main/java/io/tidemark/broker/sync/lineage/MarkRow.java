@@ -58,7 +58,7 @@ final class MarkRow {
         row.put(BRANCH_MARK, state.version.mark);
         row.put(STORE, state.store);
         row.put(FLAGS, state.flags);
-        row.put(SEEN, state.seen);
+        row.put(SEEN, state.appliedRevision);
         row.put(STAMPS_BRANCH, state.version.branch);
         row.put(RESET_MARK, Math.max(1, state.lastReset.mark));
         row.put(RESET_BRANCH, state.lastReset.branch);

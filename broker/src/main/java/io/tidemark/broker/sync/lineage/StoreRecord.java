@@ -143,7 +143,7 @@ public final class StoreRecord {
             source = edited ? Source.UNKNOWN : Source.RECORDED;
         }
         if (source != Source.RECORDED) {
-            disown();
+            distrustTable();
             offsetFile.adoptLoaded();
             delayFile.adoptLoaded();
         }
@@ -244,7 +244,7 @@ public final class StoreRecord {
     }
 
     /** Withdraws the trust from the broker's table. */
-    public void disown() {
+    public void distrustTable() {
         id = newId.getAsLong();
         savedMark = 0;
     }

@@ -99,7 +99,7 @@ public final class TableMark {
     }
 
     /**
-     * Lets a store vouch for a copied row if it did for the previous one, unless the row's broker may run without the plug-in: it has
+     * Lets a store trust a copied row if it trusted the previous one, unless the row's broker may run without the plug-in: it has
      * stopped, or has gone back to a mark that it had passed.
      */
     public synchronized void inheritTrust(long store) {
@@ -107,7 +107,7 @@ public final class TableMark {
         boolean wentBack =
                 copied.store == followed.store && copied.version.mark < followed.markOn(copied.version.branch);
         if (MarkRow.get(known, MarkRow.STORE) == store && !copied.has(TableState.STOPPED) && !wentBack) {
-            vouch(store);
+            trust(store);
         }
     }
 
@@ -203,7 +203,10 @@ public final class TableMark {
                 return now;
             }
             TableState next = branched(
-                            now.with(now.merged, store, now.seen), branch, 0, trusted ? now.stamps : Stamps.NONE)
+                            now.with(now.merged, store, now.appliedRevision),
+                            branch,
+                            0,
+                            trusted ? now.stamps : Stamps.NONE)
                     .withFlags(flags | (now.flags & TableState.RESET_FLAGS));
             return trusted && !now.hasUnmasteredReset() ? next.withResets(next.stamps, now.lastReset) : next;
         });
@@ -213,11 +216,14 @@ public final class TableMark {
      * Starts a branch after a merge, and returns the table's previous version.
      *
      * @param storedMark the mark that Tidemark has
-     * @param seen see {@link TableState#seen}
+     * @param appliedRevision see {@link TableState#appliedRevision}
      */
-    public Version branchMerged(long branch, long storedMark, long store, long seen, Stamps merged) {
+    public Version branchMerged(long branch, long storedMark, long store, long appliedRevision, Stamps merged) {
         return update(now -> branched(
-                        now.with(true, store, seen), branch, storedMark, merged.with(renewed::get, now.stamps::of)))
+                        now.with(true, store, appliedRevision),
+                        branch,
+                        storedMark,
+                        merged.with(renewed::get, now.stamps::of)))
                 .version;
     }
 
@@ -225,7 +231,8 @@ public final class TableMark {
         Version first = new Version(branch, nextMark(now, markFloor));
         long fresh = Stamps.draw(environment.random());
         Stamps complete = stamps.with(bucket -> stamps.of(bucket) == Stamps.UNKNOWN, bucket -> fresh);
-        return new TableState(first, now.merged, now.store, now.seen, now.flags & TableState.LOST, complete, first);
+        return new TableState(
+                first, now.merged, now.store, now.appliedRevision, now.flags & TableState.LOST, complete, first);
     }
 
     /** Follows the wall clock where that is ahead, because a plug-in without lineages compares marks across branches. */
@@ -233,15 +240,15 @@ public final class TableMark {
         return Math.max(environment.wallMillis(), Math.max(floor, now.version.mark) + LAST_STEP + 1);
     }
 
-    public void vouch(long store) {
-        update(now -> now.with(now.merged, store, now.seen));
+    public void trust(long store) {
+        update(now -> now.with(now.merged, store, now.appliedRevision));
     }
 
     public void setMerged() {
-        update(now -> now.with(true, now.store, now.seen));
+        update(now -> now.with(true, now.store, now.appliedRevision));
     }
 
-    public void setSeen(long revision) {
+    public void setRevision(long revision) {
         update(now -> now.with(now.merged, now.store, revision));
     }
 

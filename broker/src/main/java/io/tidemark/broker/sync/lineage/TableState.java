@@ -28,11 +28,11 @@ public final class TableState {
     /** Whether the table has been merged with Tidemark's copy before. */
     public final boolean merged;
 
-    /** The {@linkplain StoreRecord#id store} that vouches for the table. */
+    /** The {@linkplain StoreRecord#id store} that trusts the table. */
     public final long store;
 
     /** The revision up to which the table has the changes that were made in Tidemark. */
-    public final long seen;
+    public final long appliedRevision;
 
     final long flags;
     public final Stamps stamps;
@@ -41,11 +41,17 @@ public final class TableState {
     public final Version lastReset;
 
     public TableState(
-            Version version, boolean merged, long store, long seen, long flags, Stamps stamps, Version lastReset) {
+            Version version,
+            boolean merged,
+            long store,
+            long appliedRevision,
+            long flags,
+            Stamps stamps,
+            Version lastReset) {
         this.version = version;
         this.merged = merged;
         this.store = store;
-        this.seen = seen;
+        this.appliedRevision = appliedRevision;
         this.flags = flags;
         this.stamps = stamps;
         this.lastReset = lastReset;
@@ -56,24 +62,26 @@ public final class TableState {
     }
 
     TableState withFlags(long others) {
-        return new TableState(version, merged, store, seen, others, stamps, lastReset);
+        return new TableState(version, merged, store, appliedRevision, others, stamps, lastReset);
     }
 
     TableState withMark(long mark) {
-        return new TableState(new Version(version.branch, mark), merged, store, seen, flags, stamps, lastReset);
+        return new TableState(
+                new Version(version.branch, mark), merged, store, appliedRevision, flags, stamps, lastReset);
     }
 
     public TableState withResets(Stamps others, Version last) {
-        return new TableState(version, merged, store, seen, flags, others, last);
+        return new TableState(version, merged, store, appliedRevision, flags, others, last);
     }
 
-    public TableState with(boolean isMerged, long otherStore, long otherSeen) {
-        return new TableState(version, isMerged, otherStore, otherSeen, flags, stamps, lastReset);
+    public TableState with(boolean isMerged, long otherStore, long otherRevision) {
+        return new TableState(version, isMerged, otherStore, otherRevision, flags, stamps, lastReset);
     }
 
     /** Returns the state of this table once a version is known to include all of it. */
     public TableState preceding(Version later) {
-        return new TableState(new Version(later.branch, later.mark - 1), true, store, seen, 0, stamps, later);
+        return new TableState(
+                new Version(later.branch, later.mark - 1), true, store, appliedRevision, 0, stamps, later);
     }
 
     /** Whether the version may come from {@link #preceding}. It then includes the table, but the table need not include it. */
@@ -83,7 +91,7 @@ public final class TableState {
 
     /** Returns the state of this table without a claim to any branch. */
     public TableState unversioned() {
-        return new TableState(Version.NONE, merged, store, seen, 0, stamps, UNMASTERED);
+        return new TableState(Version.NONE, merged, store, appliedRevision, 0, stamps, UNMASTERED);
     }
 
     public boolean hasUnmasteredReset() {

@@ -6,14 +6,14 @@ import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.Role;
-import io.tidemark.broker.sync.publish.LineageWriter;
-import io.tidemark.broker.sync.publish.Publisher;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Inbox;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.ServedOffsets;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Row;
@@ -41,13 +41,16 @@ final class Attachment {
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Context context;
+    private final OwnStore store;
+    private final Inbox inbox;
+    private final Environment environment;
     private final Role role;
     private final Tidemark tidemark;
     private final Status status;
     private final ServedOffsets served;
-    private final MasterDelays delays;
+    private final MasterProgress delays;
     private final MasterForecast forecast;
-    private final HeadStart headStart;
+    private final Preloader preloader;
     private final ClaimAcquirer claimant;
     private final TableSaves saves;
     private final Takeover takeover;
@@ -81,47 +84,34 @@ final class Attachment {
         UNKNOWN
     }
 
-    private interface Phase {
-        /** Does the next piece of work, and returns the pause after it in milliseconds. */
-        long step() throws IOException;
-
-        /** Returns the number of changed positions that Tidemark lacks. Compares the whole table. */
-        int countBacklog();
-
-        /** Reports an internal error. The step may have been left half done, so the next merge must not rely on it. */
-        void failed();
-
-        /** Reports that a request has failed. */
-        default void interrupted() {}
-
-        default void finish(boolean flush) {}
-    }
-
     Attachment(
             Context context,
             Role role,
             Tidemark tidemark,
             Status status,
             ServedOffsets served,
-            MasterDelays delays,
+            MasterProgress delays,
             MasterForecast forecast,
-            HeadStart headStart,
-            long cut) {
+            Preloader preloader,
+            long logEnd) {
         this.context = context;
+        this.store = context.store;
+        this.inbox = context.inbox;
+        this.environment = context.environment;
         this.role = role;
         this.tidemark = tidemark;
         this.status = status;
         this.served = served;
         this.delays = delays;
         this.forecast = forecast;
-        this.headStart = headStart;
-        this.claimant = new ClaimAcquirer(context, role);
-        this.saves = new TableSaves(context, forecast);
-        this.takeover = new Takeover(context, delays, headStart.standby());
-        this.startedNanos = context.nanos();
+        this.preloader = preloader;
+        this.claimant = new ClaimAcquirer(store, environment, role);
+        this.saves = new TableSaves(store, context.control, environment, forecast);
+        this.takeover = new Takeover(store, context.notices, context.hasAttached, delays, preloader.standby());
+        this.startedNanos = environment.nanos();
         this.countedNanos = startedNanos;
         this.prunedNanos = startedNanos;
-        Origin origin = new Origin(context, cut, this::branch);
+        Origin origin = new Origin(store, logEnd, this::branch);
         this.first = origin.state;
         this.phase = new Starting(origin);
     }
@@ -129,17 +119,17 @@ final class Attachment {
     /** Moves the table to a branch of its own, so that Tidemark's offsets cannot seem to be later than its next change. */
     void branch() {
         if (!branched) {
-            context.mark.branchDetached(first, context.newId(), context.store.id());
+            store.mark.branchDetached(first, environment.newId(), store.record.id());
             branched = true;
         }
     }
 
     long step() {
         try {
-            if (context.nanos() - prunedNanos >= SECOND_NANOS) {
-                prunedNanos = context.nanos();
+            if (environment.nanos() - prunedNanos >= SECOND_NANOS) {
+                prunedNanos = environment.nanos();
                 served.prune();
-                context.resetsInFlight.expire();
+                inbox.resetsInFlight.expire();
             }
             long pauseMillis = phase.step();
             delays.report();
@@ -162,7 +152,7 @@ final class Attachment {
         claimant.interrupted();
         status.cause = cause;
         Long written = status.writtenNanos;
-        if (context.nanos() - (written == null ? startedNanos : written) >= Status.DETACHED_NANOS) {
+        if (environment.nanos() - (written == null ? startedNanos : written) >= Status.DETACHED_NANOS) {
             status.state = Status.State.DETACHED;
         }
         updateBacklog();
@@ -172,8 +162,8 @@ final class Attachment {
     }
 
     private void updateBacklog() {
-        if (context.nanos() - countedNanos >= SECOND_NANOS) {
-            countedNanos = context.nanos();
+        if (environment.nanos() - countedNanos >= SECOND_NANOS) {
+            countedNanos = environment.nanos();
             status.backlog = phase.countBacklog();
             if (status.backlog > 0) {
                 // Pulls commit offsets even while the broker serves none.
@@ -185,10 +175,10 @@ final class Attachment {
     /** Goes back to merging, from the table as it is now. */
     private Origin mergeAgain() {
         forecast.published(null);
-        context.touched.restart();
+        store.touched.restart();
         branch();
-        context.mark.advance();
-        Origin origin = new Origin(context, context.log.end(), this::branch);
+        store.mark.advance();
+        Origin origin = new Origin(store, store.log.end(), this::branch);
         origin.followsMerge = true;
         phase = new Merging(origin);
         return origin;
@@ -214,17 +204,18 @@ final class Attachment {
 
         @Override
         public long step() throws IOException {
-            Set<String> deletedTopics = new HashSet<>(context.deletedTopics);
+            Set<String> deletedTopics = new HashSet<>(inbox.deletedTopics);
             Claim before = tidemark.describeClaim();
-            Evidence evidence = context.evidence(before, origin.state, origin.cut);
+            Evidence evidence = store.evidence(before, origin.state, origin.logEnd);
             if (evidence.isOfOtherCluster() && !claimant.holds(before)) {
-                reportClash("cluster=" + context.broker.cluster() + " otherAddress=" + before.owner + " otherCluster=" + evidence.lineage.cluster);
+                reportClash("cluster=" + store.broker.cluster() + " otherAddress=" + before.owner + " otherCluster="
+                        + evidence.lineage.cluster);
                 return stayOut("the broker name belongs to the cluster " + evidence.lineage.cluster);
             }
             if (before.token == 0 && tidemark.list("").rows.isEmpty()) {
-                headStart.foundNothing();
+                preloader.foundNothing();
             } else if (before.token == 0 && evidence.facts.has(Fact.OBSERVER) && evidence.facts.has(Fact.UNCLAIMED)) {
-                context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + context.broker.address());
+                context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + store.broker.address());
                 return stayOut("Tidemark has positions of this broker from another source");
             }
             if (!claimant.holds(before)) {
@@ -235,9 +226,10 @@ final class Attachment {
                 return awaitClaim(claim, evidence);
             }
             // The previous holder may have written until the claim changed.
-            StoredOffsets stored = new StoredOffsets(tidemark, claim, claim.mark == 0 && !origin.isRetry ? 0 : origin.state.seen);
+            StoredOffsets stored = new StoredOffsets(
+                    tidemark, claim, claim.mark == 0 && !origin.isRetry ? 0 : origin.state.appliedRevision);
             try {
-                attach(stored, context.evidence(claim, origin.state, origin.cut));
+                attach(stored, store.evidence(claim, origin.state, origin.logEnd));
             } catch (RuntimeException | Error e) {
                 // The next merge must start from what this one has left.
                 mergeAgain();
@@ -245,19 +237,19 @@ final class Attachment {
             }
             // After a crash, Tidemark's offsets are taken only if they descend from the saved table.
             saves.now();
-            context.deletedTopics.removeAll(deletedTopics);
+            inbox.deletedTopics.removeAll(deletedTopics);
             return 0;
         }
 
         private long awaitClaim(Claim claim, Evidence evidence) throws IOException {
             boolean isLoading = status.state == Status.State.LOADING;
             if (isLoading && claim.epoch == role.epoch && claimant.seemsSilent(claim)) {
-                headStart.takeFromSilentHolder(origin, tidemark, evidence);
+                preloader.takeFromSilentHolder(origin, tidemark, evidence);
             }
             String cause = "the broker name is claimed by " + claim.owner + " with epoch=" + claim.epoch
                     + "; if that broker is not the master, stop it and run: tidemark brokers forget NAME --execute";
             // A new master keeps delaying requests while it waits for a dead holder's claim to expire.
-            if (isLoading && context.nanos() - startedNanos < 2 * Status.DETACHED_NANOS) {
+            if (isLoading && environment.nanos() - startedNanos < 2 * Status.DETACHED_NANOS) {
                 status.cause = cause;
                 updateBacklog();
                 return 10 * IDLE_MILLIS;
@@ -269,15 +261,13 @@ final class Attachment {
         }
 
         private void reportClash(String details) {
-            context.notices.raise(Notice.NAME_CLASH, "address=" + context.broker.address() + " " + details);
+            context.notices.raise(Notice.NAME_CLASH, "address=" + store.broker.address() + " " + details);
             // If the other broker's claim is forgotten, its positions must not be taken for an import.
-            context.mark.setMerged();
+            store.mark.setMerged();
         }
 
         private long stayOut(String cause) {
-            status.token = 0;
-            status.cause = cause;
-            status.state = Status.State.FENCED;
+            status.setFenced(cause);
             updateBacklog();
             return RETRY_MILLIS_MAX;
         }
@@ -285,35 +275,35 @@ final class Attachment {
         private void attach(StoredOffsets stored, Evidence evidence) {
             Claim claim = stored.claim;
             delays.take(evidence);
-            boolean timedOut = context.nanos() - startedNanos >= context.attachTimeoutNanos;
-            Merge merge = new Merge(context, stored, evidence, origin, served);
+            boolean timedOut = environment.nanos() - startedNanos >= context.attachTimeoutNanos;
+            Merge merge = new Merge(store, inbox, context.notices, stored, evidence, origin, served);
             TableCopy copy = merge.run();
-            context.touched.stop();
-            context.overruleAdmins(stored.unseen.values());
-            headStart.merged(merge.report.outdated);
-            takeover.merged(evidence, merge.report, served.avoidedRepeats(), headStart.wasLate(), timedOut);
+            store.touched.stop();
+            inbox.overruleAdmins(stored.unseen.values());
+            preloader.merged(merge.report.outdated);
+            takeover.merged(evidence, merge.report, served.avoidedRepeats(), preloader.wasLate(), timedOut);
             // The merge may have replaced all such offsets before any consumer got one.
-            lowered &= headStart.hasServedEarly() || !served.isEmpty();
-            long branch = context.newId();
-            Version latest = context.mark.branchMerged(branch, claim.mark, context.store.id(), merge.seen, merge.stamps());
+            lowered &= preloader.hasServedEarly() || !served.isEmpty();
+            long branch = environment.newId();
+            Version latest = store.mark.branchMerged(
+                    branch, claim.mark, store.record.id(), merge.appliedRevision, merge.stamps());
             branched = true;
-            // On a log that lacks messages, consumers move back although no operator asked for it. A broker that has the
+            // On a log that lacks messages, consumers move back although no operator asked for it. A broker that has
+            // the
             // messages must not take that for progress.
             List<Version> ancestors = lowered ? Collections.emptyList() : merge.ancestors(latest);
             context.logger.info("attached " + role + " token=" + claim.token + " positions=" + copy.positions() + " "
-                    + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(context.nanos() - startedNanos));
+                    + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(environment.nanos() - startedNanos));
             phase = new Publishing(new Publisher(
                     context,
                     tidemark,
                     stored,
                     copy,
                     Math.max(sequence, claim.sequence),
-                    new LineageWriter(context, claim, evidence, branch, ancestors),
+                    new LineageWriter(store, claim, evidence, branch, ancestors),
                     delays::toPublish,
-                    evidence.log == Evidence.Log.OTHER && !context.hasOffsets()));
-            status.token = claim.token;
-            status.cause = "";
-            status.state = Status.State.ATTACHED;
+                    evidence.log == Evidence.Log.OTHER && !store.hasOffsets()));
+            status.setAttached(claim.token);
         }
     }
 
@@ -325,17 +315,18 @@ final class Attachment {
 
         @Override
         public long step() throws IOException {
-            if (!context.log.isDispatched(origin.cut)) {
+            if (!store.log.isDispatched(origin.logEnd)) {
                 return IDLE_MILLIS;
             }
-            int beyond = served.lowerAll(origin.table, origin.cut);
+            int beyond = served.lowerAll(origin.table, origin.logEnd);
             lowered = beyond > 0;
             phase = new Merging(origin);
             if (lowered && context.control.changesOffsets()) {
-                context.logger.warn("positions=" + beyond + " are beyond the end of their queues; their consumers will"
-                        + " resume at that end. If the store is the wrong one, stop the broker and start it on the right one");
+                context.logger.warn(
+                        "positions=" + beyond + " are beyond the end of their queues; their consumers will"
+                                + " resume at that end. If the store is the wrong one, stop the broker and start it on the right one");
             }
-            headStart.takeStandby(origin);
+            preloader.takeStandby(origin);
             return phase.step();
         }
     }
@@ -368,7 +359,7 @@ final class Attachment {
         /** Applies a watch response. Returns false if all offsets must be loaded again instead. */
         boolean apply(RowPage page) {
             // Revisions go back if Tidemark was restored from a backup.
-            if (page.revision < publisher.seen()) {
+            if (page.revision < publisher.appliedRevision()) {
                 detach(Stored.UNKNOWN);
                 return false;
             }
@@ -378,7 +369,8 @@ final class Attachment {
                 detach(Stored.OVERFLOWED);
                 return false;
             }
-            page.rows.forEach(row -> Rows.positions(row).keySet().forEach(queueId -> served.remove(row.key(), queueId)));
+            page.rows.forEach(
+                    row -> Rows.positions(row).keySet().forEach(queueId -> served.remove(row.key(), queueId)));
             publisher.apply(page);
             if (context.control.changesOffsets() && page.rows.stream().anyMatch(Row::replace)) {
                 // Tidemark holds a reset until a consumer has it, but forgets a delete with the next write.
@@ -410,7 +402,7 @@ final class Attachment {
 
         @Override
         public long step() throws IOException {
-            Set<String> deletedTopics = new HashSet<>(context.deletedTopics);
+            Set<String> deletedTopics = new HashSet<>(inbox.deletedTopics);
             Claim claim = tidemark.describeClaim();
             if (!claimant.holds(claim) || !publisher.isCurrent(claim)) {
                 // A higher token is a later master's. A lower one is from a backup.
@@ -419,8 +411,8 @@ final class Attachment {
             }
             publisher.reconnected(claim);
             // Tidemark's changes go first, so that they are not mistaken for being newer than the broker's backlog.
-            if (apply(tidemark.watch(publisher.seen(), 0))) {
-                context.deletedTopics.removeAll(deletedTopics);
+            if (apply(tidemark.watch(publisher.appliedRevision(), 0))) {
+                inbox.deletedTopics.removeAll(deletedTopics);
                 phase = new Publishing(publisher);
             }
             return 0;
@@ -433,7 +425,7 @@ final class Attachment {
 
         Publishing(Publisher publisher) {
             super(publisher);
-            this.watch = context.environment.watch(context.connect(), publisher.seen());
+            this.watch = environment.watch(context.connect(), publisher.appliedRevision());
         }
 
         @Override
@@ -447,7 +439,7 @@ final class Attachment {
             try {
                 if (flush) {
                     // A copy of the store from before the stop must not pass for the result of a crash.
-                    context.store.recordSave(context.mark.read().version.mark);
+                    store.record.recordSave(store.mark.read().version.mark);
                     publisher.flush();
                 }
             } catch (IOException e) {
@@ -461,10 +453,13 @@ final class Attachment {
         @Override
         public long step() throws IOException {
             // Reconnecting reads all changes up to a topic's deletion.
-            boolean reconnects = !context.deletedTopics.isEmpty();
+            boolean reconnects = !inbox.deletedTopics.isEmpty();
             RowPage page = reconnects ? null : watch.poll();
             // A watch needs no claim, so a reset may be meant for a master that has replaced this one.
-            if (reconnects || (page != null && page.rows.stream().anyMatch(Rows::isReset) && !claimant.holds(tidemark.describeClaim()))) {
+            if (reconnects
+                    || (page != null
+                            && page.rows.stream().anyMatch(Rows::isReset)
+                            && !claimant.holds(tidemark.describeClaim()))) {
                 interrupted();
                 return 0;
             }
@@ -479,12 +474,11 @@ final class Attachment {
             boolean written = publisher.step();
             status.backlog = publisher.batchSize();
             if (written) {
-                status.writtenNanos = context.nanos();
+                status.writtenNanos = environment.nanos();
                 status.skipped = publisher.skipped().count();
                 status.skippedGroups = publisher.skipped().groups();
                 forecast.published(publisher.published());
-                status.cause = "";
-                status.state = Status.State.ATTACHED;
+                status.setAttached(status.token);
                 retryMillis = RETRY_MILLIS_MIN;
             } else if (publisher.hasBatch()) {
                 updateBacklog();

@@ -1,8 +1,8 @@
 package io.tidemark.broker.sync.master;
 
+import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.Role;
-import io.tidemark.broker.sync.publish.Publisher;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Otherwise a master does not take the claim from another master that is alive, and does not take back a claim that it
  * lost to another master. Not thread-safe.
  */
-public final class ClaimAcquirer {
+final class ClaimAcquirer {
     /**
      * How long a holder must not have written to count as dead. A live holder writes at least its heartbeats.
      */
@@ -29,7 +29,8 @@ public final class ClaimAcquirer {
     /** How long after a new master's arrival a write of the holder shows that both are alive. */
     private static final long CONTEST_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    private final Context context;
+    private final OwnStore store;
+    private final Environment environment;
     private final Role role;
     private final long session;
 
@@ -49,31 +50,32 @@ public final class ClaimAcquirer {
     /** Whether the other holder has written at all while this claimant watched. */
     private boolean sawWrite;
 
-    public ClaimAcquirer(Context context, Role role) {
-        this.context = context;
+    ClaimAcquirer(OwnStore store, Environment environment, Role role) {
+        this.store = store;
+        this.environment = environment;
         this.role = role;
-        this.session = 1 + (context.environment.random() >>> 2);
+        this.session = 1 + (environment.random() >>> 2);
     }
 
-    public boolean holds(Claim claim) {
+    boolean holds(Claim claim) {
         return claim.session == session;
     }
 
     /** Whether another holder has missed a heartbeat, or RocketMQ has given up on it. */
-    public boolean seemsSilent(Claim claim) {
+    boolean seemsSilent(Claim claim) {
         return role.isActing() || claim.idleMillis >= Publisher.HEARTBEAT_MILLIS;
     }
 
     /** Whether this claimant only waits to be sure that another holder is dead. */
-    public boolean awaitsSilentHolder() {
+    boolean awaitsSilentHolder() {
         return observed != null && !sawWrite && token == 0;
     }
 
     /** Takes the claim if that is allowed, and returns the claim as it is afterwards. */
-    public Claim claim(Tidemark tidemark, Claim current) throws IOException {
+    Claim claim(Tidemark tidemark, Claim current) throws IOException {
         Claim claim = current;
         if (!holds(claim) && mayTake(claim)) {
-            tidemark.claim(claim.token, role.epoch, context.broker.address(), session, role.isActing());
+            tidemark.claim(claim.token, role.epoch, store.broker.address(), session, role.isActing());
             claim = tidemark.describeClaim();
         }
         if (holds(claim)) {
@@ -91,9 +93,9 @@ public final class ClaimAcquirer {
         }
         if (role.isActing()) {
             // RocketMQ chose this slave because the master is gone, and the master takes the claim back if it returns.
-            return claim.idleMillis >= DEAD_MILLIS || claim.owner.equals(context.broker.address());
+            return claim.idleMillis >= DEAD_MILLIS || claim.owner.equals(store.broker.address());
         }
-        boolean hasOwnAddress = claim.owner.equals(context.broker.address());
+        boolean hasOwnAddress = claim.owner.equals(store.broker.address());
         // An older claim than this claimant's own means that Tidemark was restored from a backup.
         if (token == 0 ? hasOwnAddress : claim.token < token) {
             return true;
@@ -102,7 +104,7 @@ public final class ClaimAcquirer {
         if (token != 0 && !hasOwnAddress) {
             return false;
         }
-        long now = context.nanos();
+        long now = environment.nanos();
         if (contestedNanos == null) {
             contestedNanos = now;
         }

@@ -5,9 +5,10 @@ import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.lineage.TableState;
+import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.table.TableCopy;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.wire.Claim;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,8 @@ final class MasterForecast {
     /** A master publishes a mark every second, and may wait two more for its slave. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Context context;
+    private final OwnStore store;
+    private final Environment environment;
     private final Status status;
 
     private volatile @Nullable Saved saved;
@@ -29,20 +31,21 @@ final class MasterForecast {
         /** Null while a slave is connected, whose promotion the broker is then judged by. That spares a copy of the table. */
         final @Nullable TableCopy table;
 
-        Saved(Context context) {
-            state = context.mark.read();
-            table = context.log.hasReplica() ? null : TableCopy.of(context.offsets);
+        Saved(OwnStore store) {
+            state = store.mark.read();
+            table = store.log.hasReplica() ? null : TableCopy.of(store.offsets);
         }
     }
 
-    MasterForecast(Context context, Status status) {
-        this.context = context;
+    MasterForecast(OwnStore store, Environment environment, Status status) {
+        this.store = store;
+        this.environment = environment;
         this.status = status;
     }
 
     /** Reports that the broker saves its table. */
     void saved() {
-        saved = new Saved(context);
+        saved = new Saved(store);
     }
 
     /** @param claim null from a merge until its first write */
@@ -56,9 +59,9 @@ final class MasterForecast {
         Long writtenNanos = status.writtenNanos;
         if (status.state == Status.State.DETACHED || status.state == Status.State.FENCED) {
             rehearsal.add(status.state == Status.State.FENCED ? Risk.FENCED : Risk.UNREACHABLE, status.cause);
-        } else if (claim == null || file == null || writtenNanos == null || context.mark.isReplaced()) {
+        } else if (claim == null || file == null || writtenNanos == null || store.mark.isReplaced()) {
             rehearsal.add(Risk.STARTING);
-        } else if (context.nanos() - writtenNanos >= SILENCE_NANOS) {
+        } else if (environment.nanos() - writtenNanos >= SILENCE_NANOS) {
             rehearsal.add(Risk.NOT_PUBLISHING);
         } else {
             compare(rehearsal, claim, file);
@@ -66,7 +69,7 @@ final class MasterForecast {
     }
 
     private void compare(Rehearsal rehearsal, Claim claim, Saved file) {
-        Evidence evidence = context.evidence(claim, file.state, context.log.end());
+        Evidence evidence = store.evidence(claim, file.state, store.log.end());
         if (file.table == null) {
             rehearsal.judge(evidence);
         } else {
@@ -74,7 +77,7 @@ final class MasterForecast {
                     evidence,
                     new Witness(),
                     file.table::get,
-                    TableCopy.of(context.offsets).rows());
+                    TableCopy.of(store.offsets).rows());
         }
     }
 }

@@ -15,25 +15,25 @@ import org.jspecify.annotations.Nullable;
 /** The term of a master. It answers the broker's threads, and leaves the work with Tidemark to its {@link Attachment}. */
 public final class MasterTerm extends Term {
     private final StandbyJournal journal;
-    private final MasterDelays delays;
+    private final MasterProgress delays;
     private final MasterForecast forecast;
-    private final HeadStart headStart;
+    private final Preloader preloader;
     private final Attachment attachment;
     private volatile boolean stopping;
 
     /**
      * Must be called as soon as the broker has the role.
      *
-     * @param cut the end of the log when the broker got its table
+     * @param logEnd the end of the log when the broker got its table
      */
-    public MasterTerm(Context context, Role role, long cut, @Nullable Standby standby, StandbyJournal journal) {
+    public MasterTerm(Context context, Role role, long logEnd, @Nullable Standby standby, StandbyJournal journal) {
         super(context, new Status(Status.State.LOADING, role.epoch));
         this.journal = journal;
-        this.delays = new MasterDelays(context, role);
-        this.forecast = new MasterForecast(context, status);
-        this.headStart = new HeadStart(context, served, delays, standby);
-        this.attachment = new Attachment(context, role, tidemark, status, served, delays, forecast, headStart, cut);
-        context.store.setUnmerged();
+        this.delays = new MasterProgress(context.store, context.delivery, context.notices, context.environment, role);
+        this.forecast = new MasterForecast(context.store, context.environment, status);
+        this.preloader = new Preloader(context.store, context.notices, context.logger, served, delays, standby);
+        this.attachment = new Attachment(context, role, tidemark, status, served, delays, forecast, preloader, logEnd);
+        context.store.record.setUnmerged();
     }
 
     @Override
@@ -51,7 +51,7 @@ public final class MasterTerm extends Term {
 
     @Override
     public @Nullable Standby standby() {
-        return headStart.standby();
+        return preloader.standby();
     }
 
     @Override
@@ -61,8 +61,8 @@ public final class MasterTerm extends Term {
 
     @Override
     public void abort() {
-        if (context.mark.isReplaced()) {
-            headStart.tableReplaced();
+        if (context.store.mark.isReplaced()) {
+            preloader.tableReplaced();
         }
         super.abort();
     }
@@ -80,23 +80,23 @@ public final class MasterTerm extends Term {
     @Override
     public void stopping(boolean serves) {
         stopping = true;
-        if (context.mark.isReplaced()) {
-            context.mark.inheritTrust(context.store.id());
+        if (context.store.mark.isReplaced()) {
+            context.store.mark.inheritTrust(context.store.record.id());
         } else if (serves) {
-            context.mark.advanceLocally();
+            context.store.mark.advanceLocally();
         }
     }
 
     @Override
     public void timedOut() {
         advanceMark();
-        headStart.timedOut(status.cause);
+        preloader.timedOut(status.cause);
     }
 
     @Override
     public void advanceMark() {
         attachment.branch();
-        context.mark.advance();
+        context.store.mark.advance();
     }
 
     @Override
@@ -112,12 +112,12 @@ public final class MasterTerm extends Term {
     /** After a late copy, the next tick closes the gate for a new merge, and its opening releases the query. */
     @Override
     public @Nullable Predicate<Runnable> workBefore(String row, int queueId) {
-        return !stopping && context.mark.isReplaced() ? done -> true : null;
+        return !stopping && context.store.mark.isReplaced() ? done -> true : null;
     }
 
     @Override
     public void serving() {
-        headStart.serving();
+        preloader.serving();
     }
 
     @Override
@@ -139,6 +139,6 @@ public final class MasterTerm extends Term {
     @Override
     public void renewStamps(IntPredicate buckets) {
         attachment.branch();
-        context.mark.renewAndAdvance(buckets);
+        context.store.mark.renewAndAdvance(buckets);
     }
 }

@@ -10,13 +10,14 @@ import io.tidemark.broker.sync.decision.Rule;
 import io.tidemark.broker.sync.forecast.Repeats;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.Version;
-import io.tidemark.broker.sync.publish.HeldPositions;
 import io.tidemark.broker.sync.report.Invariant;
+import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.table.TableCopy;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Inbox;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.ServedOffsets;
 import io.tidemark.broker.wire.Row;
 import java.util.Collections;
@@ -32,13 +33,15 @@ import org.jspecify.annotations.Nullable;
  * Merges Tidemark's offsets into the broker's table when a master attaches. It collects the {@link Facts} of each position, carries out
  * the {@link Decision}, and passes that on to the {@link Descent} and the {@link MergeReport}. Used once, by one thread.
  */
-public final class Merge {
-    public final MergeReport report;
+final class Merge {
+    final MergeReport report;
 
     /** The revision up to which the merged table has the resets that were made in Tidemark. */
-    final long seen;
+    final long appliedRevision;
 
-    private final Context context;
+    private final OwnStore store;
+    private final Inbox inbox;
+    private final Notices notices;
     private final StoredOffsets stored;
     private final Evidence evidence;
     private final Comparison comparison;
@@ -52,8 +55,17 @@ public final class Merge {
     private final TableCopy copy;
     private final HeldPositions held;
 
-    public Merge(Context context, StoredOffsets stored, Evidence evidence, Origin origin, ServedOffsets served) {
-        this.context = context;
+    Merge(
+            OwnStore store,
+            Inbox inbox,
+            Notices notices,
+            StoredOffsets stored,
+            Evidence evidence,
+            Origin origin,
+            ServedOffsets served) {
+        this.store = store;
+        this.inbox = inbox;
+        this.notices = notices;
         this.stored = stored;
         this.evidence = evidence;
         this.origin = origin;
@@ -61,17 +73,18 @@ public final class Merge {
         this.comparison = new Comparison(evidence, origin.witness);
         this.descent = new Descent(comparison);
         this.report = new MergeReport(evidence);
-        this.seen = stored.overflowed || stored.unseen.values().stream().anyMatch(Rows::isReset)
+        this.appliedRevision = stored.overflowed
+                        || stored.unseen.values().stream().anyMatch(Rows::isReset)
                 ? stored.revision
-                : Math.min(Math.max(origin.state.seen, evidence.lineage.seen), stored.revision);
+                : Math.min(Math.max(origin.state.appliedRevision, evidence.lineage.appliedRevision), stored.revision);
         this.moved = origin.table.changes();
-        this.copy = new TableCopy(context.offsets);
-        this.held = new HeldPositions(context.offsets, copy);
+        this.copy = new TableCopy(store.offsets);
+        this.held = new HeldPositions(store.offsets, copy);
     }
 
     /** Changes the broker's table, and returns a copy of it whose next comparison reports all that Tidemark must still get. */
-    public TableCopy run() {
-        Set<String> names = new HashSet<>(context.offsets.rows().keySet());
+    TableCopy run() {
+        Set<String> names = new HashSet<>(store.offsets.rows().keySet());
         names.removeIf(name -> !RowNames.isReplicated(name));
         names.addAll(stored.rows.keySet());
         names.addAll(stored.unseen.keySet());
@@ -79,12 +92,12 @@ public final class Merge {
             names.forEach(this::mergeRow);
         } catch (RuntimeException | Error e) {
             // Otherwise every retry would apply the resets again.
-            context.mark.setSeen(seen);
+            store.mark.setRevision(appliedRevision);
             throw e;
         }
         served.prune();
         stored.outdated.values().stream().filter(Rows::isReset).forEach(this::checkOutdated);
-        report.raise(context, copy.positions(), origin.hasTakenState);
+        report.raise(store, notices, copy.positions(), origin.hasTakenState);
         // These differences are no resets, so the publisher must not take them for any.
         copy.takeChanges(stored.rows.keySet()).values().forEach(copy::markUnsent);
         return copy;
@@ -97,7 +110,7 @@ public final class Merge {
         return lacksOwnVersion ? Collections.emptyList() : evidence.ancestors(latest, report.includesStored);
     }
 
-    public Stamps stamps() {
+    Stamps stamps() {
         return descent.mergedStamps();
     }
 
@@ -107,14 +120,15 @@ public final class Merge {
         descent.addUnstampedReset(change.key());
         // Tidemark's last master may have applied the change, and been cut off before it could confirm that.
         boolean wasApplied = evidence.facts.has(Fact.UP_TO_DATE)
-                && evidence.own.seen <= stored.revision
+                && evidence.own.appliedRevision <= stored.revision
                 && !origin.isRetry
                 && !evidence.facts(change.key()).has(Fact.SAME_STAMP);
         if (!wasApplied && evidence.table != Evidence.Table.OLDER && evidence.table != Evidence.Table.EQUAL) {
-            Map<Integer, Long> own = Rows.valid(context.offsets.rows().get(change.key()));
+            Map<Integer, Long> own = Rows.valid(store.offsets.rows().get(change.key()));
             Map<Integer, Long> targets = Rows.positions(change);
             targets.replaceAll((queueId, offset) -> target(change.key(), queueId, offset, false, null));
-            boolean hasIt = change.replace() ? own.equals(targets) : own.entrySet().containsAll(targets.entrySet());
+            boolean hasIt =
+                    change.replace() ? own.equals(targets) : own.entrySet().containsAll(targets.entrySet());
             report.droppedChanges += hasIt ? 0 : 1;
         }
     }
@@ -125,7 +139,7 @@ public final class Merge {
         if (row != null && copy.putListed(row) && unseen == null && !Rows.hasHeld(row) && !moved.containsKey(name)) {
             return;
         }
-        boolean accepts = context.followsChanges(name)
+        boolean accepts = inbox.followsChanges(name)
                 && (row == null ? evidence.acceptsChanges(name) : comparison.acceptsChanges(row));
         if (unseen != null && Rows.isReset(unseen)) {
             descent.addUnstampedReset(name);
@@ -166,10 +180,11 @@ public final class Merge {
         if (evidence.log != Evidence.Log.SAME || origin.table.row(name).isEmpty() || !RowNames.isStorable(name)) {
             return;
         }
-        boolean isMoved = moved.containsKey(name) || origin.unsent.containsKey(name) || context.touched.hasAnyOf(name);
-        Decision decision = Decision.of(comparison.factsOfAbsent(name, stored.overflowed).with(Fact.MOVED, isMoved));
+        boolean isMoved = moved.containsKey(name) || origin.unsent.containsKey(name) || store.touched.hasAnyOf(name);
+        Decision decision =
+                Decision.of(comparison.factsOfAbsent(name, stored.overflowed).with(Fact.MOVED, isMoved));
         if (decision.isTaken()) {
-            context.offsets.remove(name);
+            store.offsets.remove(name);
         }
         account(name, decision, stored.overflowed);
         report.addAbsent(decision);
@@ -177,7 +192,7 @@ public final class Merge {
 
     /** Returns the offset at which the broker applies a held reset, or null. */
     private @Nullable Long mergeReset(String name, int queueId, long offset, boolean isUnseen, boolean accepts) {
-        Long own = context.ownOffset(name, queueId);
+        Long own = store.ownOffset(name, queueId);
         // A reset at this broker is later than one that an earlier master received.
         boolean wasServed = Objects.equals(origin.table.get(name, queueId), offset)
                 || comparison.hasServedReset(name, queueId)
@@ -185,7 +200,7 @@ public final class Merge {
         Decision decision = Decision.of(comparison
                 .facts(name, queueId, own, offset, false)
                 .provenTo(target(name, queueId, offset, isUnseen, own))
-                .with(Fact.UNPROVEN, !context.log.contains(RowNames.topic(name), queueId, offset, origin.cut))
+                .with(Fact.UNPROVEN, !store.log.contains(RowNames.topic(name), queueId, offset, origin.logEnd))
                 .with(Fact.MOVED, isMoved(name, queueId))
                 .with(Fact.HELD, true)
                 .with(Fact.ACCEPTED, accepts)
@@ -200,7 +215,9 @@ public final class Merge {
             // Only a write releases the position.
             copy.resend(name, Collections.singleton(queueId));
         }
-        if (target != null ? stored.overflowed || target != offset : !wasServed && !decision.facts.has(Fact.SAME_STAMP)) {
+        if (target != null
+                ? stored.overflowed || target != offset
+                : !wasServed && !decision.facts.has(Fact.SAME_STAMP)) {
             descent.addUnstampedReset(name);
         }
         report.addReset(decision, own);
@@ -214,7 +231,8 @@ public final class Merge {
      */
     private long target(String name, int queueId, long offset, boolean isUnseen, @Nullable Long own) {
         boolean unproven = evidence.log == Evidence.Log.SHORT && !Objects.equals(own, offset);
-        long bound = unproven ? evidence.provenPosition : isUnseen || stored.overflowed ? Long.MAX_VALUE : origin.cut;
+        long bound =
+                unproven ? evidence.provenPosition : isUnseen || stored.overflowed ? Long.MAX_VALUE : origin.logEnd;
         return clamp(name, queueId, offset, bound);
     }
 
@@ -222,7 +240,7 @@ public final class Merge {
     private void mergePosition(String name, int queueId, long offset, boolean isUnseen) {
         boolean byOthers = isUnseen || stored.overflowed;
         Long before = origin.table.get(name, queueId);
-        Long own = context.ownOffset(name, queueId);
+        Long own = store.ownOffset(name, queueId);
         Long proven = evidence.provenOffset(name, queueId, offset, 0);
         Decision decision = Decision.of(comparison
                 .facts(name, queueId, before, offset, byOthers)
@@ -231,23 +249,29 @@ public final class Merge {
                 .with(Fact.UNSEEN, isUnseen));
         Long taken = decision.isTaken() ? decision.offset() : releasedReset(name, queueId, own, offset);
         if (taken != null) {
-            Invariant.check(evidence.log != Evidence.Log.OTHER || !decision.isTaken(), "no offset is taken from another log");
+            Invariant.check(
+                    evidence.log != Evidence.Log.OTHER || !decision.isTaken(), "no offset is taken from another log");
             served.take(name, queueId, taken);
         }
         boolean isBehind = decision.difference == Difference.BEHIND;
         if (decision.rule == Rule.OBSERVED && isBehind && !byOthers && evidence.log == Evidence.Log.SAME) {
             // An observer leaves the later offset in Tidemark.
             copy.set(name, queueId, own);
-            context.retained.add(name);
+            inbox.retained.add(name);
         }
         account(name, decision, byOthers);
         boolean hasLater = own == null ? before != null : own >= offset || wasResetHere(name, queueId);
-        report.add(decision, before, own, evidence.log == Evidence.Log.SHORT ? clamp(name, queueId, offset, origin.cut) : offset, hasLater);
+        report.add(
+                decision,
+                before,
+                own,
+                evidence.log == Evidence.Log.SHORT ? clamp(name, queueId, offset, origin.logEnd) : offset,
+                hasLater);
         Long usable = decision.difference.isLater() ? decision.facts.offset : null;
         if (usable != null) {
-            report.unproven += proven == null && usable < clamp(name, queueId, offset, origin.cut) ? 1 : 0;
+            report.unproven += proven == null && usable < clamp(name, queueId, offset, origin.logEnd) ? 1 : 0;
             if (decision.facts.has(Fact.OBSERVER)) {
-                report.addObserved(decision, Repeats.between(context.log, name, queueId, before, usable));
+                report.addObserved(decision, Repeats.between(store.log, name, queueId, before, usable));
             }
         }
     }
@@ -255,15 +279,18 @@ public final class Merge {
     /** Returns as much of a slave's commit as the log proves beyond the checkpoint. */
     private long afterCheckpoint(String name, int queueId, @Nullable Long own, long offset) {
         // A slave learns of a topic's deletion late, so its commits may refer to the old topic.
-        boolean mayDiffer = origin.ranDetached || context.store.topicDeletedPosition() >= Math.max(1, evidence.provenPosition);
-        long proven = clamp(name, queueId, offset, mayDiffer ? evidence.provenPosition : origin.cut);
+        boolean mayDiffer =
+                origin.ranDetached || store.record.topicDeletedPosition() >= Math.max(1, evidence.provenPosition);
+        long proven = clamp(name, queueId, offset, mayDiffer ? evidence.provenPosition : origin.logEnd);
         return own != null && own < offset ? Math.max(own, proven) : proven;
     }
 
     /** Returns a reset that the {@link Preload} has decided for, if consumers have since moved on further than the log proves. */
     private @Nullable Long releasedReset(String name, int queueId, @Nullable Long own, long offset) {
         Long reset = origin.heldAhead.getOrDefault(name, Collections.emptyMap()).get(queueId);
-        return reset != null && !isMoved(name, queueId) && reset <= offset && (own == null || own < reset) ? reset : null;
+        return reset != null && !isMoved(name, queueId) && reset <= offset && (own == null || own < reset)
+                ? reset
+                : null;
     }
 
     private void account(String name, Decision decision, boolean byOthers) {
@@ -273,18 +300,18 @@ public final class Merge {
         }
     }
 
-    private long clamp(String name, int queueId, long offset, long cut) {
-        return context.log.clamp(RowNames.topic(name), queueId, offset, cut);
+    private long clamp(String name, int queueId, long offset, long logEnd) {
+        return store.log.clamp(RowNames.topic(name), queueId, offset, logEnd);
     }
 
     /** Whether an operator has reset the position since the broker became master. */
     private boolean wasResetHere(String name, int queueId) {
-        return context.touched.wasReset(name) && Rows.changes(moved.get(name), queueId);
+        return store.touched.wasReset(name) && Rows.changes(moved.get(name), queueId);
     }
 
     private boolean isMoved(String name, int queueId) {
         return Rows.changes(moved.get(name), queueId)
                 || Rows.changes(origin.unsent.get(name), queueId)
-                || context.touched.has(name, queueId);
+                || store.touched.has(name, queueId);
     }
 }

@@ -6,31 +6,32 @@ import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.decision.Facts;
 import io.tidemark.broker.sync.report.Notice;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.report.Notices;
+import io.tidemark.broker.sync.term.OwnStore;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the results of a {@link Merge}, and raises the notices for those that an operator must learn of. Not thread-safe. */
-public final class MergeReport {
+final class MergeReport {
     /** The number of positions that may move back without a notice, unless they are most of the table. */
     private static final int REWOUND_MAX = 100;
 
     /** The positions for which Tidemark has an offset that may be later, and that the broker has not taken. */
-    public int declined;
+    int declined;
 
     /** The positions at which the broker takes only a part of a slave's commit, because the logs may differ after it. */
     int unproven;
 
-    public int rewound;
-    public int droppedChanges;
+    int rewound;
+    int droppedChanges;
 
     /** The positions for which Tidemark had a later offset than the broker. */
-    public int outdated;
+    int outdated;
     /** The notice that says why the broker has not taken all of Tidemark's offsets, if there is one. */
     @Nullable
     Notice objection;
 
     /** Whether the merged table has each of Tidemark's offsets or a later one, so that it descends from them. */
-    public boolean includesStored = true;
+    boolean includesStored = true;
 
     /** The messages that an observer's consumers get again, and those of them in positions that had not moved before the merge. */
     long observed;
@@ -76,14 +77,17 @@ public final class MergeReport {
 
     /** A row that Tidemark lacks may predate a delete, unless the table began empty. */
     void addAbsent(Decision decision) {
-        includesStored &= decision.isTaken() || decision.difference == Difference.AHEAD || decision.facts.has(Fact.BLANK);
+        includesStored &=
+                decision.isTaken() || decision.difference == Difference.AHEAD || decision.facts.has(Fact.BLANK);
     }
 
     void addReset(Decision decision, @Nullable Long own) {
         Facts facts = decision.facts;
         countRewind(decision, own);
         if (!decision.isTaken()) {
-            boolean followed = facts.has(Fact.SERVED) || facts.has(Fact.SAME_STAMP) || evidence.own.seen >= evidence.lineage.seen;
+            boolean followed = facts.has(Fact.SERVED)
+                    || facts.has(Fact.SAME_STAMP)
+                    || evidence.own.appliedRevision >= evidence.lineage.appliedRevision;
             includesStored &= followed;
             // Without a claim, Tidemark has not recorded whether any master saw the reset.
             boolean mayBeLost = evidence.claim.mark == 0 || facts.has(Fact.RETRY) || !followed;
@@ -102,22 +106,21 @@ public final class MergeReport {
     }
 
     /** @param hasTakenState whether the table has an earlier state, so that a short log alone does no harm */
-    void raise(Context context, int storedPositions, boolean hasTakenState) {
+    void raise(OwnStore store, Notices notices, int storedPositions, boolean hasTakenState) {
         String positions = " positions=" + storedPositions;
         // A broker with another log and no offsets does not write, so the changes stay in Tidemark.
-        if (droppedChanges > 0 && (evidence.log != Evidence.Log.OTHER || context.hasOffsets())) {
-            context.notices.raise(Notice.DROPPED_CHANGES, "changes=" + droppedChanges);
+        if (droppedChanges > 0 && (evidence.log != Evidence.Log.OTHER || store.hasOffsets())) {
+            notices.raise(Notice.DROPPED_CHANGES, "changes=" + droppedChanges);
         }
         if (rewound > REWOUND_MAX || (rewound > 1 && 2 * rewound > storedPositions)) {
-            context.notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);
+            notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);
         }
         boolean wrongLog = evidence.log == Evidence.Log.OTHER || (evidence.log == Evidence.Log.SHORT && !hasTakenState);
         boolean keepsOwn = declined > 0 || (wrongLog && storedPositions > 0);
         declined += unproven;
         if (!evidence.facts.has(Fact.OBSERVER) && (keepsOwn || unproven > 0)) {
             objection = keepsOwn ? evidence.objection() : Notice.SHORT_LOG;
-            context.notices.raise(
-                    objection, "declined=" + declined + positions + " address=" + context.broker.address());
+            notices.raise(objection, "declined=" + declined + positions + " address=" + store.broker.address());
         }
     }
 }

@@ -3,24 +3,24 @@ package io.tidemark.broker.sync.master;
 import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.table.TableCopy;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.wire.Row;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** What a master's next merge starts from: its table and its log when the term began, or when it lost its claim. Not thread-safe. */
-public final class Origin {
-    public final TableCopy table;
+final class Origin {
+    final TableCopy table;
 
     /** The end of the log. */
-    final long cut;
+    final long logEnd;
 
     /** Whether the broker has been master without a claim, so that the log's tail may differ from that of its slaves. */
     final boolean ranDetached;
 
     /** The table's row. */
-    public TableState state;
+    TableState state;
 
     /** The changes in {@link #table} that an earlier publisher of the term has not sent, by row name. */
     final Map<String, Row> unsent = new HashMap<>();
@@ -32,7 +32,7 @@ public final class Origin {
     boolean isRetry;
 
     /** What the broker has seen as a slave. */
-    public Witness witness = new Witness();
+    Witness witness = new Witness();
 
     /** Whether the table has taken a state that its log proves. */
     boolean hasTakenState;
@@ -43,13 +43,13 @@ public final class Origin {
     /** Moves the table to its master's branch. */
     final Runnable beforeChange;
 
-    public Origin(Context context, long cut, Runnable beforeChange) {
+    Origin(OwnStore store, long logEnd, Runnable beforeChange) {
         this.beforeChange = beforeChange;
-        this.state = context.mark.restart();
-        this.cut = cut;
-        this.ranDetached = state.has(TableState.DETACHED) || context.store.ranUnmerged();
-        this.table = TableCopy.of(context.offsets);
-        Consumer<String> listener = context.mark.rewindListener();
+        this.state = store.mark.restart();
+        this.logEnd = logEnd;
+        this.ranDetached = state.has(TableState.DETACHED) || store.record.ranUnmerged();
+        this.table = TableCopy.of(store.offsets);
+        Consumer<String> listener = store.mark.rewindListener();
         table.onRewind(row -> {
             beforeChange.run();
             listener.accept(row);

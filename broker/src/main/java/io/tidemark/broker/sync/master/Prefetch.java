@@ -19,14 +19,15 @@ public final class Prefetch {
     public static @Nullable Standby read(Context context) {
         try (Tidemark tidemark = context.connect()) {
             Claim claim = tidemark.describeClaim();
-            boolean isOrphaned =
-                    claim.idleMillis >= ClaimAcquirer.DEAD_MILLIS && !claim.owner.equals(context.broker.address());
-            StoredState state =
-                    isOrphaned && context.control.changesOffsets() && claim.epoch == 0 ? StoredState.read(tidemark, claim) : null;
-            if (state == null || !Standby.isProven(state, context.log)) {
+            boolean isOrphaned = claim.idleMillis >= ClaimAcquirer.DEAD_MILLIS
+                    && !claim.owner.equals(context.store.broker.address());
+            StoredState state = isOrphaned && context.control.changesOffsets() && claim.epoch == 0
+                    ? StoredState.read(tidemark, claim)
+                    : null;
+            if (state == null || !Standby.isProven(state, context.store.log)) {
                 return null;
             }
-            Standby standby = new Standby(context, null);
+            Standby standby = new Standby(context.store, context.environment, null);
             standby.receive(state, true);
             return standby;
         } catch (IOException e) {

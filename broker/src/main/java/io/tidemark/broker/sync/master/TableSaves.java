@@ -1,7 +1,9 @@
 package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.port.BrokerOffsets;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.term.Control;
+import io.tidemark.broker.sync.term.OwnStore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -9,14 +11,18 @@ import java.util.function.Consumer;
 final class TableSaves {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Context context;
+    private final OwnStore store;
+    private final Control control;
+    private final Environment environment;
     private final MasterForecast forecast;
     private long savedNanos;
     private long savedMark;
 
-    TableSaves(Context context, MasterForecast forecast) {
+    TableSaves(OwnStore store, Control control, Environment environment, MasterForecast forecast) {
         this.forecast = forecast;
-        this.context = context;
+        this.store = store;
+        this.control = control;
+        this.environment = environment;
     }
 
     void now() {
@@ -25,20 +31,20 @@ final class TableSaves {
 
     /** Saves a table in RocksDB periodically, because the plug-in cannot see when the broker does. */
     void ifDue() {
-        if (!context.broker.files().hasOffsetFile() && context.nanos() - savedNanos >= INTERVAL_NANOS) {
+        if (!store.broker.files().hasOffsetFile() && environment.nanos() - savedNanos >= INTERVAL_NANOS) {
             save(BrokerOffsets::flush);
         }
     }
 
     /** An observer leaves saving to the broker's timer, which has by now saved the mark of the previous call. */
     private void save(Consumer<BrokerOffsets> way) {
-        savedNanos = context.nanos();
+        savedNanos = environment.nanos();
         long previous = savedMark;
-        savedMark = context.mark.read().version.mark;
-        boolean saved = context.control.save(way);
-        if (saved || !context.broker.files().hasOffsetFile()) {
+        savedMark = store.mark.read().version.mark;
+        boolean saved = control.save(way);
+        if (saved || !store.broker.files().hasOffsetFile()) {
             forecast.saved();
         }
-        context.store.recordSave(saved ? savedMark : previous);
+        store.record.recordSave(saved ? savedMark : previous);
     }
 }

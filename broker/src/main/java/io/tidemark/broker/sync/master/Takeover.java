@@ -5,9 +5,11 @@ import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.report.Notice;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.report.Notices;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +19,10 @@ final class Takeover {
     /** An attached master writes every second, and a busy cluster can delay that by a few more. */
     private static final long STALE_MILLIS = 5_000;
 
-    private final Context context;
-    private final MasterDelays delays;
+    private final OwnStore store;
+    private final Notices notices;
+    private final AtomicBoolean hasAttached;
+    private final MasterProgress delays;
 
     /** Null once the takeover has been recorded, which frees its rows. */
     private @Nullable Standby standby;
@@ -28,9 +32,16 @@ final class Takeover {
 
     private boolean recorded;
 
-    Takeover(Context context, MasterDelays delays, @Nullable Standby standby) {
+    Takeover(
+            OwnStore store,
+            Notices notices,
+            AtomicBoolean hasAttached,
+            MasterProgress delays,
+            @Nullable Standby standby) {
         this.delays = delays;
-        this.context = context;
+        this.store = store;
+        this.notices = notices;
+        this.hasAttached = hasAttached;
         this.standby = standby;
     }
 
@@ -77,7 +88,7 @@ final class Takeover {
         }
         return delayed -> {
             if (!facts.isEmpty()) {
-                context.notices.record(
+                notices.record(
                         "takeover",
                         text + " (" + facts + "avoided=" + (consumed + delayed) + " outcome=" + outcome + " consumed="
                                 + consumed + " delayed=" + delayed + " declined=" + merge.declined + ")");
@@ -92,13 +103,13 @@ final class Takeover {
         DelayOffsets proven = late ? DelayOffsets.NONE : evidence.delaysToTake();
         return loaded -> {
             long delayed = loaded == null ? 0 : proven.leadOver(loaded);
-            context.notices.record(
+            notices.record(
                     "observed",
                     evidence.log == Evidence.Log.SAME && !evidence.isTrusted()
                             ? "cannot tell what tidemarkMode=full would have saved, because the broker's offsets were replaced since it last"
                                     + " saved them with the plug-in (" + event + evidence + ")"
-                            : "tidemarkMode=full would have saved " + (consumed + delayed) + " repeated messages (" + event
-                                    + "consumed=" + consumed + " delayed=" + delayed + " " + evidence + ")");
+                            : "tidemarkMode=full would have saved " + (consumed + delayed) + " repeated messages ("
+                                    + event + "consumed=" + consumed + " delayed=" + delayed + " " + evidence + ")");
         };
     }
 
@@ -107,13 +118,13 @@ final class Takeover {
      * only begins a new term.
      */
     private String facts(Evidence evidence) {
-        String address = context.broker.address();
-        boolean wasMaster = context.hasAttached.getAndSet(true);
+        String address = store.broker.address();
+        boolean wasMaster = hasAttached.getAndSet(true);
         if (previous == null || previous.token == 0 || (wasMaster && previous.owner.equals(address))) {
             return "";
         }
         boolean isRestart =
-                previous.owner.equals(address) || (!wasMaster && evidence.lineage.store == context.store.id());
+                previous.owner.equals(address) || (!wasMaster && evidence.lineage.store == store.record.id());
         return "event=" + (isRestart ? "restart" : "promotion") + " from=" + previous.owner + " to=" + address + " ";
     }
 

@@ -1,4 +1,4 @@
-/** A master takes its standby state, claims the broker name, and merges Tidemark's offsets. Internal. */
+/** A master claims the broker name and merges Tidemark's offsets. It then sends its changes, and receives resets. Internal. */
 @NullMarked
 package io.tidemark.broker.sync.master;
 

@@ -28,7 +28,7 @@ public interface Broker {
      * Returns where the log ended when the broker got its current role as master. Must be called once for each such role,
      * as soon as {@link #role} returns it.
      */
-    long takeCut();
+    long takeLogEnd();
 
     /** Whether this broker can come to serve a log that another broker wrote. */
     boolean isReplica();

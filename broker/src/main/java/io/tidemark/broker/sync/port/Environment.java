@@ -15,6 +15,11 @@ public interface Environment {
     /** Returns 64 random bits. */
     long random();
 
+    /** Returns a random number above 0. It has 46 bits, which take nine characters in a {@code Lineage}. */
+    default long newId() {
+        return 1 + (random() >>> 18);
+    }
+
     void pause(long millis);
 
     /** Starts to watch for the changes after a revision. The watch owns the connection. */

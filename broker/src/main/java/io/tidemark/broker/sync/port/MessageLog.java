@@ -48,21 +48,21 @@ public interface MessageLog {
     /** Returns the offset of a queue's oldest message. */
     long start(String topic, int queueId);
 
-    /** Whether a queue had all messages before an offset when the log ended at {@code cut}. */
-    boolean contains(String topic, int queueId, long offset, long cut);
+    /** Whether a queue had all messages before an offset when the log ended at {@code logEnd}. */
+    boolean contains(String topic, int queueId, long offset, long logEnd);
 
     /**
-     * Returns the smaller of an offset and the end that its queue had when the log ended at {@code cut}.
+     * Returns the smaller of an offset and the end that its queue had when the log ended at {@code logEnd}.
      *
-     * @param cut a log position; {@link Long#MAX_VALUE} for the queue's current end
+     * @param logEnd a log position; {@link Long#MAX_VALUE} for the queue's current end
      */
-    long clamp(String topic, int queueId, long offset, long cut);
+    long clamp(String topic, int queueId, long offset, long logEnd);
 
     /**
      * As {@link #clamp}, for an offset that a consumer may have committed on another broker. If this broker's queue has lost
      * entries before that offset, the result is lower by their number.
      */
-    long resumeAt(String topic, int queueId, long offset, long cut);
+    long resumeAt(String topic, int queueId, long offset, long logEnd);
 
     /** Whether the broker itself moves a consumer from this offset to 0, as before 4.9.4 if it is beyond the queue's end. */
     boolean restartsQueue(String topic, int queueId, long offset);

@@ -54,6 +54,18 @@ public final class Status {
         this.epoch = epoch;
     }
 
+    public void setAttached(long claimToken) {
+        token = claimToken;
+        cause = "";
+        state = State.ATTACHED;
+    }
+
+    public void setFenced(String why) {
+        token = 0;
+        cause = why;
+        state = State.FENCED;
+    }
+
     public Map<String, String> fields(State shown, long nowNanos) {
         Long written = writtenNanos;
         Map<String, String> fields = new LinkedHashMap<>();

@@ -1,9 +1,9 @@
 package io.tidemark.broker.sync.slave;
 
 import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.table.StoredOffsets;
-import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.FeedPage;
@@ -28,7 +28,7 @@ final class Follower {
     /** The pause before all rows are read again, on nodes without a feed, or if they change faster than they can be listed. */
     private static final long RELIST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Context context;
+    private final Environment environment;
     private final Tidemark tidemark;
     private final Standby standby;
     private long revision = FeedPage.NO_REVISION;
@@ -40,11 +40,11 @@ final class Follower {
 
     private volatile long followedNanos;
 
-    Follower(Context context, Standby standby) {
-        this.context = context;
-        this.tidemark = context.connect();
+    Follower(Environment environment, Tidemark tidemark, Standby standby) {
+        this.environment = environment;
+        this.tidemark = tidemark;
         this.standby = standby;
-        this.resumeNanos = context.nanos();
+        this.resumeNanos = environment.nanos();
         this.followedNanos = resumeNanos;
     }
 
@@ -54,18 +54,18 @@ final class Follower {
 
     /** Returns the {@link #failure} once it has lasted longer than an election in Tidemark. */
     String lastingFailure() {
-        return context.nanos() - followedNanos >= Status.DETACHED_NANOS ? failure : "";
+        return environment.nanos() - followedNanos >= Status.DETACHED_NANOS ? failure : "";
     }
 
     /** Waits for the next change. Returns how long to pause afterwards, in milliseconds. */
     long step() {
-        if (context.nanos() - resumeNanos < 0) {
+        if (environment.nanos() - resumeNanos < 0) {
             return RETRY_MILLIS;
         }
         try {
             followOrList();
             failure = "";
-            followedNanos = context.nanos();
+            followedNanos = environment.nanos();
             return Math.max(PAUSE_MILLIS, tidemark.pauseMillis());
         } catch (IOException e) {
             failure = String.valueOf(e.getMessage());
@@ -90,7 +90,7 @@ final class Follower {
 
     private void pauseListing() {
         revision = FeedPage.NO_REVISION;
-        resumeNanos = context.nanos() + RELIST_NANOS;
+        resumeNanos = environment.nanos() + RELIST_NANOS;
     }
 
     private void follow() throws IOException {

@@ -8,9 +8,12 @@ import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.TableState;
+import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.TableCopy;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Control;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.Standby;
 import java.util.HashSet;
 import java.util.OptionalLong;
@@ -34,14 +37,17 @@ final class MasterCopies {
 
     private static final long RELATION_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final Context context;
+    private final OwnStore store;
+    private final Control control;
+    private final Environment environment;
+    private final PluginLog logger;
     private final Standby standby;
     /** The rows with a commit of this slave that no copy has replaced. */
     private final Set<String> changedRows = new HashSet<>();
 
     private boolean hasOwnId;
-    /** Whether the table's row has changed since {@link #takeVouched}. */
-    private boolean vouched;
+    /** Whether the table's row has changed since {@link #takeNewlyTrusted}. */
+    private boolean newlyTrusted;
 
     private @Nullable Long writtenNanos;
     /** When the latest copy arrived, unless a write has confirmed it. */
@@ -55,18 +61,21 @@ final class MasterCopies {
     private long nextRelationNanos;
     private boolean closed;
 
-    MasterCopies(Context context, Standby standby) {
+    MasterCopies(OwnStore store, Control control, Environment environment, PluginLog logger, Standby standby) {
         this.standby = standby;
-        this.nextRelationNanos = context.nanos();
-        this.context = context;
+        this.nextRelationNanos = environment.nanos();
+        this.store = store;
+        this.control = control;
+        this.environment = environment;
+        this.logger = logger;
         // The change of role has dealt with earlier copies.
-        context.offsets.takeCopied();
+        store.offsets.takeCopied();
     }
 
     /** Must be called before a client's commit changes the table. */
     synchronized void beforeCommit(String row) {
         changedRows.add(row);
-        context.mark.set(TableState.CHANGED_ON_SLAVE);
+        store.mark.set(TableState.CHANGED_ON_SLAVE);
     }
 
     /** Checks for a new copy. */
@@ -74,32 +83,30 @@ final class MasterCopies {
         if (closed) {
             return;
         }
-        context.mark.acceptRow();
-        Set<String> copied = context.offsets.takeCopied();
+        store.mark.acceptRow();
+        Set<String> copied = store.offsets.takeCopied();
         if (copied.isEmpty()) {
             return;
         }
-        Set<String> untouched = new HashSet<>(context.offsets.rows().keySet());
+        Set<String> untouched = new HashSet<>(store.offsets.rows().keySet());
         untouched.removeAll(copied);
         synchronized (standby) {
             // A copy deletes no row, but it brings the stamps of the master's deletes.
-            untouched.stream()
-                    .filter(standby.witness::wasDeleted).forEach(context.control::remove);
+            untouched.stream().filter(standby.witness::wasDeleted).forEach(control::remove);
             standby.copied();
         }
         changedRows.retainAll(untouched);
         if (!changedRows.isEmpty()
-                || (context.mark.read().has(TableState.LOST)
-                        && untouched.stream().anyMatch(RowNames::isReplicated))) {
+                || (store.mark.read().has(TableState.LOST) && untouched.stream().anyMatch(RowNames::isReplicated))) {
             // The copied mark does not cover a row that the master lacks.
-            context.mark.set(TableState.CHANGED_ON_SLAVE);
+            store.mark.set(TableState.CHANGED_ON_SLAVE);
         }
-        long now = context.nanos();
+        long now = environment.nanos();
         boolean confirmed = (writtenNanos != null && now - writtenNanos < RECENT_NANOS) || hasRunningMark();
         if (confirmed) {
-            vouch();
+            trust();
         } else {
-            context.store.disown();
+            store.record.distrustTable();
         }
         unconfirmedNanos = confirmed ? null : now;
     }
@@ -107,17 +114,17 @@ final class MasterCopies {
     /** A mark counts milliseconds while the plug-in runs, and stops with it. That shows a live plug-in without Tidemark. */
     private boolean hasRunningMark() {
         return markLead.isPresent()
-                && Math.abs(lead(context.mark.read().version.mark) - markLead.getAsLong())
+                && Math.abs(lead(store.mark.read().version.mark) - markLead.getAsLong())
                         < TimeUnit.NANOSECONDS.toMillis(RECENT_NANOS);
     }
 
     private long lead(long mark) {
-        return mark - TimeUnit.NANOSECONDS.toMillis(context.nanos());
+        return mark - TimeUnit.NANOSECONDS.toMillis(environment.nanos());
     }
 
     /** Reports a new mark in Tidemark. After a gap in the polls, it can be the old mark of a plug-in that has stopped. */
     synchronized void marked(long mark, long previousPollNanos) {
-        if (context.nanos() - previousPollNanos < RECENT_NANOS) {
+        if (environment.nanos() - previousPollNanos < RECENT_NANOS) {
             markLead = OptionalLong.of(Math.max(markLead.orElse(Long.MIN_VALUE), lead(mark)));
         }
     }
@@ -135,29 +142,27 @@ final class MasterCopies {
     synchronized void relate() {
         synchronized (standby) {
             StoredState state = standby.state();
-            if (closed || state == null || context.nanos() - nextRelationNanos < 0 || !mayRelate()) {
+            if (closed || state == null || environment.nanos() - nextRelationNanos < 0 || !mayRelate()) {
                 return;
             }
             nextRelationNanos =
-                    context.nanos() + Math.max(RELATION_NANOS_MIN, RELATION_NANOS_PER_ROW * state.rows.size());
-            if (isRelated(context.mark.read(), state.lineage)) {
+                    environment.nanos() + Math.max(RELATION_NANOS_MIN, RELATION_NANOS_PER_ROW * state.rows.size());
+            if (isRelated(store.mark.read(), state.lineage)) {
                 return;
             }
-            Evidence evidence = context.evidence(state.claim);
+            Evidence evidence = store.evidence(state.claim);
             if (!evidence.isComplete()) {
                 return;
             }
             // A slave changes no offset, just like an observer.
             Descent descent = state.compare(
                     new Comparison(evidence, standby.witness),
-                    TableCopy.of(context.offsets),
+                    TableCopy.of(store.offsets),
                     (row, queueId, facts) -> Decision.of(facts.with(Fact.OBSERVER, true)));
             check();
-            if (mayRelate()
-                    && context.mark.replace(evidence.own, descent.relatedState())
-                    && !evidence.isTrusted()) {
+            if (mayRelate() && store.mark.replace(evidence.own, descent.relatedState()) && !evidence.isTrusted()) {
                 unconfirmedNanos = null;
-                vouch();
+                trust();
             }
         }
     }
@@ -168,15 +173,15 @@ final class MasterCopies {
     }
 
     boolean isBlank() {
-        if (context.hasOffsets()) {
+        if (store.hasOffsets()) {
             return false;
         }
-        TableState own = context.mark.read();
-        return own.has(TableState.LOST) && !own.has(TableState.CHANGED_ON_SLAVE) && own.store == context.store.id();
+        TableState own = store.mark.read();
+        return own.has(TableState.LOST) && !own.has(TableState.CHANGED_ON_SLAVE) && own.store == store.record.id();
     }
 
     private boolean isRelated(TableState own, Lineage lineage) {
-        return own.store == context.store.id()
+        return own.store == store.record.id()
                 && lineage.store != own.store
                 && !own.has(TableState.CHANGED_ON_SLAVE)
                 && own.version.branch == lineage.latest().branch
@@ -184,21 +189,21 @@ final class MasterCopies {
                 && lineage.stamps.sharedWith(own.stamps).equals(lineage.stamps);
     }
 
-    private void vouch() {
+    private void trust() {
         if (!hasOwnId) {
             // A slave whose store began as a copy of its master's has the master's id.
-            context.store.disown();
+            store.record.distrustTable();
             hasOwnId = true;
         }
-        context.mark.vouch(context.store.id());
-        context.store.trustDelays();
-        vouched = true;
+        store.mark.trust(store.record.id());
+        store.record.trustDelays();
+        newlyTrusted = true;
     }
 
     /** Returns whether a copy has become trusted since the last call. */
-    synchronized boolean takeVouched() {
-        boolean result = vouched;
-        vouched = false;
+    synchronized boolean takeNewlyTrusted() {
+        boolean result = newlyTrusted;
+        newlyTrusted = false;
         return result;
     }
 
@@ -208,7 +213,7 @@ final class MasterCopies {
      */
     synchronized void claimed(Lineage before) {
         markLead = OptionalLong.empty();
-        if (before.indexOf(context.mark.read().version.branch) >= 0) {
+        if (before.indexOf(store.mark.read().version.branch) >= 0) {
             unconfirmedNanos = null;
         }
     }
@@ -220,13 +225,13 @@ final class MasterCopies {
         }
         if (written && (unconfirmedNanos == null || previousPollNanos - unconfirmedNanos > -RECENT_NANOS)) {
             if (unconfirmedNanos != null) {
-                vouch();
+                trust();
             }
             unconfirmedNanos = null;
             warned = false;
         } else if (!warned && unconfirmedNanos != null && previousPollNanos - unconfirmedNanos >= WARN_NANOS) {
             warned = true;
-            context.logger.warn("this slave's master does not write to Tidemark, so a failover will use the slave's own"
+            logger.warn("this slave's master does not write to Tidemark, so a failover will use the slave's own"
                     + " offsets; check that the master has the plug-in and is attached");
         }
     }

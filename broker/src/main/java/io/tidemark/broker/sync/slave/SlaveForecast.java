@@ -4,7 +4,7 @@ import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
 import java.util.Collections;
@@ -17,7 +17,7 @@ final class SlaveForecast {
     private SlaveForecast() {}
 
     /** Thread-safe. */
-    static void rehearse(Context context, Standby standby, Rehearsal rehearsal) {
+    static void rehearse(OwnStore store, Standby standby, Rehearsal rehearsal) {
         synchronized (standby) {
             Claim newest = standby.newestClaim();
             if (newest == null || standby.isClosed()) {
@@ -28,20 +28,19 @@ final class SlaveForecast {
             long behindMillis = standby.behindMillis();
             if (state == null || behindMillis > BEHIND_MILLIS_MAX || state.claim.token != newest.token) {
                 // Without a state, only a broker that has no message yet passes.
-                rehearsal.judge(context.evidence(newest));
+                rehearsal.judge(store.evidence(newest));
             }
-            if (state == null && context.log.end() == 0 && newest.logPosition == 0) {
+            if (state == null && store.log.end() == 0 && newest.logPosition == 0) {
                 rehearsal.setBehindMillis(0);
-                rehearsal.compare(
-                        context.evidence(newest), standby.witness, context::ownOffset, Collections.emptyList());
+                rehearsal.compare(store.evidence(newest), standby.witness, store::ownOffset, Collections.emptyList());
             } else if (state != null) {
                 rehearsal.setBehindMillis(behindMillis);
                 // Without epochs, an operator promotes a slave by restarting it, and it then keeps its state, but
                 // forgets what it has witnessed.
                 Witness witness = newest.epoch == 0 ? new Witness() : standby.witness;
-                rehearsal.compare(context.evidence(state.claim), witness, context::ownOffset, state.rows.values());
+                rehearsal.compare(store.evidence(state.claim), witness, store::ownOffset, state.rows.values());
                 standby.unprovenRows()
-                        .forEach(row -> rehearsal.countUnproven(context::ownOffset, state.rows.get(row.key()), row));
+                        .forEach(row -> rehearsal.countUnproven(store::ownOffset, state.rows.get(row.key()), row));
             }
         }
     }

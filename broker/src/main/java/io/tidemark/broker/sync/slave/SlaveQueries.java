@@ -9,10 +9,11 @@ import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.StoredOffsets;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.ServedOffsets;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
@@ -40,7 +41,8 @@ final class SlaveQueries {
     private static final int WAITING_MAX = 4_096;
     private static final int UNCHECKED_MAX = 64;
 
-    private final Context context;
+    private final OwnStore store;
+    private final Notices notices;
     private final Standby standby;
     private final ServedOffsets served;
     private final BlockingQueue<Query> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
@@ -78,8 +80,9 @@ final class SlaveQueries {
         Claim read() throws IOException;
     }
 
-    SlaveQueries(Context context, Standby standby, ServedOffsets served) {
-        this.context = context;
+    SlaveQueries(OwnStore store, Notices notices, Standby standby, ServedOffsets served) {
+        this.store = store;
+        this.notices = notices;
         this.standby = standby;
         this.served = served;
     }
@@ -89,7 +92,7 @@ final class SlaveQueries {
         Query query = new Query(row, queueId, done);
         synchronized (standby) {
             StoredState state = standby.state();
-            if (state != null && resolve(query, state.rows.get(row), context.evidence(state.claim))) {
+            if (state != null && resolve(query, state.rows.get(row), store.evidence(state.claim))) {
                 query.stamps = state.lineage.stamps;
             }
         }
@@ -114,7 +117,7 @@ final class SlaveQueries {
             StoredOffsets.collect(tidemark.row(name).rows, rows);
         }
         // The lineage is read after the rows, so that it covers them.
-        Evidence evidence = context.evidence(claims.read());
+        Evidence evidence = store.evidence(claims.read());
         for (Query query : queries) {
             boolean keepsStandby = !evidence.isComplete() && !query.stamps.equals(Stamps.NONE);
             if ((keepsStandby || !resolve(query, rows.get(query.row), evidence))
@@ -136,14 +139,17 @@ final class SlaveQueries {
     /** Sets the offset to serve. Returns false if the consumer may start ahead of the stored offset. */
     private boolean resolve(Query query, @Nullable Row row, Evidence evidence) {
         Long stored = Rows.offset(row, query.queueId);
-        Long own = context.ownOffset(query.row, query.queueId);
+        Long own = store.ownOffset(query.row, query.queueId);
         boolean isHeld = Rows.isHeld(row, query.queueId);
         Long taken = null;
         synchronized (standby) {
             // A slave cannot release a reset, so the next master would repeat whatever a consumer replays here.
             if (stored != null && evidence.log != Evidence.Log.UNCLAIMED && (own == null || !isHeld)) {
-                Facts facts = new Comparison(evidence, standby.witness).facts(query.row, query.queueId, own, stored, false);
-                taken = Decision.of(facts.provenTo(evidence.provenOffset(query.row, query.queueId, stored, Long.MAX_VALUE))).offset();
+                Facts facts =
+                        new Comparison(evidence, standby.witness).facts(query.row, query.queueId, own, stored, false);
+                taken = Decision.of(
+                                facts.provenTo(evidence.provenOffset(query.row, query.queueId, stored, Long.MAX_VALUE)))
+                        .offset();
             }
             if (isHeld && Objects.equals(stored, taken == null ? own : taken)) {
                 standby.witness.servedReset(query.row, query.queueId, evidence.lineage);
@@ -154,7 +160,7 @@ final class SlaveQueries {
                     query.row,
                     query.queueId,
                     own,
-                    context.log.resumeAt(RowNames.topic(query.row), query.queueId, taken, Long.MAX_VALUE));
+                    store.log.resumeAt(RowNames.topic(query.row), query.queueId, taken, Long.MAX_VALUE));
             return true;
         }
         served.remove(query.row, query.queueId);
@@ -171,16 +177,15 @@ final class SlaveQueries {
             return;
         }
         long repeated =
-                context.log.resumeAt(RowNames.topic(query.row), query.queueId, stored, Long.MAX_VALUE) - query.offset;
+                store.log.resumeAt(RowNames.topic(query.row), query.queueId, stored, Long.MAX_VALUE) - query.offset;
         if (repeated > 0) {
-            context.notices.raise(
-                    notice, "row=" + query.row + " repeated=" + repeated + " slave=" + context.broker.address());
+            notices.raise(notice, "row=" + query.row + " repeated=" + repeated + " slave=" + store.broker.address());
         }
     }
 
     private long servedOffset(Query query) {
         Long substitute = served.get(query.row, query.queueId);
-        Long offset = substitute != null ? substitute : context.ownOffset(query.row, query.queueId);
+        Long offset = substitute != null ? substitute : store.ownOffset(query.row, query.queueId);
         return offset == null ? 0 : offset;
     }
 
@@ -190,7 +195,7 @@ final class SlaveQueries {
         unchecked.offer(query);
         if (!standby.hasFollowed()) {
             // By the time that Tidemark responds, a new master may have overwritten the offsets to compare with.
-            context.notices.raise(Notice.LATE_LOAD, "row=" + query.row + " slave=" + context.broker.address());
+            notices.raise(Notice.LATE_LOAD, "row=" + query.row + " slave=" + store.broker.address());
         }
     }
 

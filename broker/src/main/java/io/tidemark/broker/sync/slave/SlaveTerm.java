@@ -71,11 +71,11 @@ public final class SlaveTerm extends Term {
         super(context, new Status(Status.State.SLAVE, 0));
         this.journal = journal;
         this.skipped = new SkippedPositions(context.logger, context.notices);
-        this.standby = new Standby(context, earlier == null ? null : earlier.state());
-        this.follower = new Follower(context, standby);
-        this.queries = new SlaveQueries(context, standby, served);
-        this.copies = new MasterCopies(context, standby);
-        this.checkedNanos = context.nanos();
+        this.standby = new Standby(context.store, context.environment, earlier == null ? null : earlier.state());
+        this.follower = new Follower(context.environment, context.connect(), standby);
+        this.queries = new SlaveQueries(context.store, context.notices, standby, served);
+        this.copies = new MasterCopies(context.store, context.control, context.environment, context.logger, standby);
+        this.checkedNanos = context.environment.nanos();
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class SlaveTerm extends Term {
             rehearsal.add(Risk.UNREACHABLE, follower.lastingFailure());
         }
         copies.check();
-        SlaveForecast.rehearse(context, standby, rehearsal);
+        SlaveForecast.rehearse(context.store, standby, rehearsal);
     }
 
     /** Reads the position from Tidemark into {@link #served}, unless Tidemark is unreachable or too many lookups are waiting. */
@@ -143,12 +143,12 @@ public final class SlaveTerm extends Term {
             // The log can prove a state at any time, and the first commit must find the table related to it.
             copies.relate();
         }
-        if (context.nanos() - checkedNanos >= POLL_NANOS) {
-            checkedNanos = context.nanos();
+        if (context.environment.nanos() - checkedNanos >= POLL_NANOS) {
+            checkedNanos = context.environment.nanos();
             copies.check();
             served.prune();
         }
-        if (copies.takeVouched() && context.broker.files().hasOffsetFile()) {
+        if (copies.takeNewlyTrusted() && context.store.broker.files().hasOffsetFile()) {
             // The slave saved the copy before it was trusted.
             context.control.save(BrokerOffsets::persist);
         }
@@ -159,7 +159,7 @@ public final class SlaveTerm extends Term {
                     (row, queueId) -> commits.getOrDefault(row, Collections.emptySortedMap())
                             .containsKey(queueId));
             Claim current = pollClaim(false);
-            if (context.nanos() - claimChangedNanos >= SILENCE_NANOS) {
+            if (context.environment.nanos() - claimChangedNanos >= SILENCE_NANOS) {
                 passCommits(current);
             }
             context.notices.send(tidemark);
@@ -169,7 +169,7 @@ public final class SlaveTerm extends Term {
             if (e instanceof RejectedException && ((RejectedException) e).isFenced()) {
                 // A master has returned since the last poll. Tidemark is reachable, so queries must keep waiting for
                 // it.
-                polledNanos = context.nanos() - POLL_NANOS;
+                polledNanos = context.environment.nanos() - POLL_NANOS;
                 return IDLE_MILLIS;
             }
             status.cause = String.valueOf(e.getMessage());
@@ -182,11 +182,11 @@ public final class SlaveTerm extends Term {
     }
 
     private void takeCommits() {
-        Commits.Taken taken = context.commits.take();
+        Commits.Taken taken = context.inbox.commits.take();
         waiters.addAll(taken.waiters);
         taken.positions.forEach((row, queueIds) -> {
             for (int queueId : queueIds) {
-                Long offset = context.ownOffset(row, queueId);
+                Long offset = context.store.ownOffset(row, queueId);
                 if (offset != null && queueId >= 0) {
                     commits.computeIfAbsent(row, name -> new TreeMap<>()).put(queueId, offset);
                 }
@@ -196,14 +196,14 @@ public final class SlaveTerm extends Term {
 
     private Claim pollClaim(boolean now) throws IOException {
         Claim before = claim;
-        long startNanos = context.nanos();
+        long startNanos = context.environment.nanos();
         if (before != null && !now && status.cause.isEmpty() && startNanos - polledNanos < POLL_NANOS) {
             return before;
         }
         Claim current = tidemark.describeClaim();
         boolean written = before != null && (current.token != before.token || current.sequence != before.sequence);
         if (before == null || current.token != before.token) {
-            logEndAtClaim = context.log.end();
+            logEndAtClaim = context.store.log.end();
             copies.claimed(before == null ? Lineage.EMPTY : Lineage.parse(before.lineage));
         }
         if (before != null) {
@@ -215,7 +215,7 @@ public final class SlaveTerm extends Term {
         claim = current;
         polledNanos = startNanos;
         if (before == null || written) {
-            claimChangedNanos = context.nanos();
+            claimChangedNanos = context.environment.nanos();
         }
         if (written) {
 
@@ -240,7 +240,7 @@ public final class SlaveTerm extends Term {
         if (commits.isEmpty() && waiters.isEmpty()) {
             return;
         }
-        Evidence evidence = context.evidence(current);
+        Evidence evidence = context.store.evidence(current);
         commits.keySet().removeIf(row -> !queries.mayPassOn(row, evidence.lineage));
         StoredState proven = standby.state();
         if (evidence.log == Evidence.Log.SHORT
@@ -256,10 +256,10 @@ public final class SlaveTerm extends Term {
         if (evidence.lineage.topicDeletedPosition > 0) {
             dropCommitsOfOldMessages(evidence.lineage.topicDeletedPosition);
         }
-        if (context.log.end() == logEndAtClaim) {
+        if (context.store.log.end() == logEndAtClaim) {
             // Nothing has come from the claim's holder, whose log may have other messages after its checkpoint.
             commits.forEach((row, positions) -> positions.replaceAll((queueId, offset) ->
-                    context.log.clamp(RowNames.topic(row), queueId, offset, evidence.provenPosition)));
+                    context.store.log.clamp(RowNames.topic(row), queueId, offset, evidence.provenPosition)));
         }
         List<Row> rows = new ArrayList<>();
         commits.forEach((row, positions) -> rows.add(Rows.of(row, false, positions)));
@@ -269,12 +269,12 @@ public final class SlaveTerm extends Term {
                     request, tidemark.advance(current.token, current.sequence, SkippedPositions.sendable(request)));
             request.forEach(row -> commits.remove(row.key()));
             rows.subList(0, request.size()).clear();
-            status.writtenNanos = context.nanos();
+            status.writtenNanos = context.environment.nanos();
             status.skipped = skipped.count();
         }
         // Tidemark ignores a smaller offset and a held position without a rejection, so the result is read back.
         for (Commits.Waiter waiter : waiters) {
-            Long own = context.ownOffset(waiter.row, waiter.queueId);
+            Long own = context.store.ownOffset(waiter.row, waiter.queueId);
             if (skipped.has(waiter.row, waiter.queueId)) {
                 waiter.skip();
             } else if (own != null && own.equals(storedRow(waiter.row).get(waiter.queueId))) {
@@ -296,7 +296,7 @@ public final class SlaveTerm extends Term {
             commits.computeIfPresent(row, (name, positions) -> {
                 positions
                         .entrySet()
-                        .removeIf(commit -> context.log.clamp(
+                        .removeIf(commit -> context.store.log.clamp(
                                         RowNames.topic(row), commit.getKey(), commit.getValue(), deletedPosition)
                                 > stored.getOrDefault(commit.getKey(), 0L));
                 return positions.isEmpty() ? null : positions;
@@ -321,7 +321,7 @@ public final class SlaveTerm extends Term {
         standby.close();
         StoredState state = standby.state();
         if (state != null) {
-            context.mark.setFollowed(state.lineage);
+            context.store.mark.setFollowed(state.lineage);
         }
         follower.close();
         super.abort();

@@ -192,7 +192,7 @@ public final class AdminChanges {
     }
 
     /** Starts or stops recording, for a new role. A slave records nothing, and drops what it has not written as master. */
-    public synchronized void record(boolean master) {
+    public synchronized void setRecording(boolean master) {
         recording = master;
         if (!master) {
             queued.clear();

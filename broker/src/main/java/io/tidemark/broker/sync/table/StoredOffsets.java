@@ -30,14 +30,15 @@ public final class StoredOffsets {
     /**
      * Reads the changes before the rows, so that a change in between is delivered again instead of being missed.
      *
-     * @param seen the revision up to which the broker's table has Tidemark's changes
+     * @param appliedRevision the revision up to which the broker's table has Tidemark's changes
      */
-    public StoredOffsets(Tidemark tidemark, Claim claim, long seen) throws IOException {
+    public StoredOffsets(Tidemark tidemark, Claim claim, long appliedRevision) throws IOException {
         this.claim = claim;
         RowPage changes = tidemark.watch(0, 0);
         overflowed = changes.relist;
         revision = changes.revision;
-        List<Row> missing = seen == 0 || changes.rows.isEmpty() ? changes.rows : tidemark.watch(seen, 0).rows;
+        List<Row> missing =
+                appliedRevision == 0 || changes.rows.isEmpty() ? changes.rows : tidemark.watch(appliedRevision, 0).rows;
         collect(missing, unseen);
         collect(changes.rows, outdated);
         outdated.keySet().removeAll(unseen.keySet());

@@ -29,7 +29,7 @@ public final class TableCopy {
     private final Map<String, Entry> rows = new HashMap<>();
 
     /** Positions whose changes are not reported: row name to queue ids. */
-    private final Map<String, Set<Integer>> frozen = new HashMap<>();
+    private final Map<String, Set<Integer>> held = new HashMap<>();
 
     private int positions;
 
@@ -59,6 +59,12 @@ public final class TableCopy {
                 queueIds[i] = position.getKey();
                 offsets[i++] = position.getValue();
             }
+        }
+
+        Entry(Row row) {
+            this(row.size());
+            Arrays.setAll(queueIds, row::queueId);
+            Arrays.setAll(offsets, row::offset);
         }
 
         SortedMap<Integer, Long> toMap() {
@@ -212,10 +218,10 @@ public final class TableCopy {
         return names;
     }
 
-    /** Returns the broker's row, in which frozen positions keep the copy's values. */
+    /** Returns the broker's row, in which held positions keep the copy's values. */
     private SortedMap<Integer, Long> current(String name) {
         SortedMap<Integer, Long> now = reader.apply(name, offsets.rows().get(name));
-        for (int queueId : frozen.getOrDefault(name, Collections.emptySet())) {
+        for (int queueId : held.getOrDefault(name, Collections.emptySet())) {
             Long known = get(name, queueId);
             if (known != null && known != UNSENT) {
                 now.replace(queueId, known);
@@ -249,15 +255,10 @@ public final class TableCopy {
     /** Whether the copy's row has exactly these offsets. */
     public boolean hasAll(Row row) {
         Entry known = rows.get(row.key());
-        if (known == null || known.queueIds.length != row.size()) {
-            return false;
-        }
-        for (int i = 0; i < row.size(); i++) {
-            if (known.queueIds[i] != row.queueId(i) || known.offsets[i] != row.offset(i)) {
-                return false;
-            }
-        }
-        return true;
+        Entry other = new Entry(row);
+        return known != null
+                && Arrays.equals(known.queueIds, other.queueIds)
+                && Arrays.equals(known.offsets, other.offsets);
     }
 
     /** Returns a row of the copy, which is empty if the copy lacks the row. */
@@ -273,11 +274,7 @@ public final class TableCopy {
 
     /** Records a row that was listed from Tidemark, and returns whether the broker's row is the same. */
     public boolean putListed(Row listed) {
-        Entry entry = new Entry(listed.size());
-        for (int i = 0; i < listed.size(); i++) {
-            entry.queueIds[i] = listed.queueId(i);
-            entry.offsets[i] = listed.offset(i);
-        }
+        Entry entry = new Entry(listed);
         put(listed.key(), entry);
         Map<Integer, Long> live = offsets.rows().get(listed.key());
         return live != null && entry.matches(live);
@@ -355,7 +352,7 @@ public final class TableCopy {
     }
 
     /** Returns the positions whose changes are not reported, by row name. The caller may modify the map and its sets. */
-    public Map<String, Set<Integer>> frozen() {
-        return frozen;
+    public Map<String, Set<Integer>> held() {
+        return held;
     }
 }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class ServedOffsets {
     private static final String RETRY_PREFIX = "%RETRY%";
 
-    private final Context context;
+    private final OwnStore store;
+    private final Control control;
     /** By group, row name and queue id. */
     private final Map<String, Map<String, Map<Integer, Substitute>>> groups = new HashMap<>();
 
@@ -38,15 +39,16 @@ public final class ServedOffsets {
         }
     }
 
-    public ServedOffsets(Context context) {
-        this.context = context;
+    public ServedOffsets(OwnStore store, Control control) {
+        this.store = store;
+        this.control = control;
     }
 
     /**
-     * Lowers the offsets that were beyond their queue's end when the log ended at {@code cut}, and returns their number. A
+     * Lowers the offsets that were beyond their queue's end when the log ended at {@code logEnd}, and returns their number. A
      * consumer would otherwise skip the messages that the broker stores there later.
      */
-    public int lowerAll(TableCopy table, long cut) {
+    public int lowerAll(TableCopy table, long logEnd) {
         // By topic and queue id, the highest offset found to be within the log. Many groups read the same queue.
         Map<String, Map<Integer, Long>> within = new HashMap<>();
         int lowered = 0;
@@ -54,12 +56,12 @@ public final class ServedOffsets {
             Map<Integer, Long> checked = within.computeIfAbsent(RowNames.topic(row.key()), topic -> new HashMap<>());
             for (int i = 0; i < row.size(); i++) {
                 if (row.offset(i) <= checked.getOrDefault(row.queueId(i), 0L)
-                        || context.touched.has(row.key(), row.queueId(i))) {
+                        || store.touched.has(row.key(), row.queueId(i))) {
                     continue;
                 }
-                if (lower(row.key(), row.queueId(i), row.offset(i), cut)) {
+                if (lower(row.key(), row.queueId(i), row.offset(i), logEnd)) {
                     // RocketMQ 4.9 keeps the offsets of a deleted topic, which say nothing about the log.
-                    lowered += context.log.hasTopic(RowNames.topic(row.key())) ? 1 : 0;
+                    lowered += store.log.hasTopic(RowNames.topic(row.key())) ? 1 : 0;
                 } else {
                     checked.put(row.queueId(i), row.offset(i));
                 }
@@ -69,8 +71,8 @@ public final class ServedOffsets {
     }
 
     /** Lowers one offset like {@link #lowerAll}, and returns whether that was necessary. */
-    private boolean lower(String row, int queueId, long own, long cut) {
-        long served = context.log.resumeAt(RowNames.topic(row), queueId, own, cut);
+    private boolean lower(String row, int queueId, long own, long logEnd) {
+        long served = store.log.resumeAt(RowNames.topic(row), queueId, own, logEnd);
         if (served != own) {
             put(row, queueId, own, served);
         }
@@ -80,8 +82,8 @@ public final class ServedOffsets {
     /** Puts an offset from Tidemark into the table. */
     public void take(String row, int queueId, long offset) {
         remove(row, queueId);
-        avoided.add(Repeats.between(context.log, row, queueId, context.ownOffset(row, queueId), offset));
-        context.control.commit(row, queueId, offset);
+        avoided.add(Repeats.between(store.log, row, queueId, store.ownOffset(row, queueId), offset));
+        control.commit(row, queueId, offset);
         lower(row, queueId, offset, Long.MAX_VALUE);
     }
 
@@ -118,17 +120,17 @@ public final class ServedOffsets {
 
     /** Returns whether a position has moved. A merge could not tell, once progress has brought it back to its old offset. */
     private boolean recordIfMoved(String row, int queueId, Substitute substitute) {
-        boolean moved = !Objects.equals(context.ownOffset(row, queueId), substitute.own);
+        boolean moved = !Objects.equals(store.ownOffset(row, queueId), substitute.own);
         if (moved) {
-            context.touched.add(row, queueId);
+            store.touched.add(row, queueId);
         }
         return moved;
     }
 
     private boolean holds(String row, int queueId, Substitute substitute) {
-        Long own = context.ownOffset(row, queueId);
+        Long own = store.ownOffset(row, queueId);
         return Objects.equals(own, substitute.own)
-                && (own == null || !context.log.restartsQueue(RowNames.topic(row), queueId, own));
+                && (own == null || !store.log.restartsQueue(RowNames.topic(row), queueId, own));
     }
 
     /** Writes the offsets of a row and of its group's retry topics into the table, where POP reads them. */
@@ -141,10 +143,10 @@ public final class ServedOffsets {
                 if (name.equals(row) || name.startsWith(RETRY_PREFIX)) {
                     positions.forEach((queueId, substitute) -> {
                         if (holds(name, queueId, substitute)) {
-                            context.offsets.commit(name, queueId, substitute.served);
+                            store.offsets.commit(name, queueId, substitute.served);
                         }
                         // Progress can bring the position back to the offset that it had before.
-                        context.touched.add(name, queueId);
+                        store.touched.add(name, queueId);
                     });
                     positions.clear();
                 }

@@ -6,6 +6,7 @@ import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
+import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.Claim;
@@ -36,7 +37,8 @@ public final class Standby {
     private static final int MARKS_UNTIL_CURRENT = 2;
 
     public final Witness witness = new Witness();
-    private final Context context;
+    private final OwnStore store;
+    private final Environment environment;
 
     /** Oldest first. */
     private final Deque<Change> waiting = new ArrayDeque<>();
@@ -88,10 +90,11 @@ public final class Standby {
     }
 
     /** @param earlier a state from before this term, or null */
-    public Standby(Context context, @Nullable StoredState earlier) {
-        this.context = context;
+    public Standby(OwnStore store, Environment environment, @Nullable StoredState earlier) {
+        this.store = store;
+        this.environment = environment;
         this.state = earlier == null ? null : earlier.withRows(new HashMap<>(earlier.rows));
-        this.sampledNanos = context.nanos();
+        this.sampledNanos = environment.nanos();
         this.grewNanos = sampledNanos;
     }
 
@@ -105,8 +108,8 @@ public final class Standby {
             return;
         }
         newestClaim = next.claim;
-        newestNanos = context.nanos();
-        Change change = new Change(next, isWhole, context.nanos());
+        newestNanos = environment.nanos();
+        Change change = new Change(next, isWhole, environment.nanos());
         // The oldest change stays as it is, so that the log reaches it at some time.
         if (waiting.size() >= WAITING_MAX || (waiting.size() > 1 && waitingRows >= WAITING_ROWS_MAX)) {
             Change last = waiting.removeLast();
@@ -155,12 +158,12 @@ public final class Standby {
 
     /** Notes whether the log has grown since the last call. */
     public synchronized void sampleLog() {
-        long end = context.log.end();
-        if (end > sampledEnd && !context.log.growsInElections()) {
+        long end = store.log.end();
+        if (end > sampledEnd && !store.log.growsInElections()) {
             grewNanos = sampledNanos;
         }
         sampledEnd = end;
-        sampledNanos = context.nanos();
+        sampledNanos = environment.nanos();
     }
 
     /** Returns for how long, at least, the claim's holder went on replicating after its last write to Tidemark. May be negative. */
@@ -176,7 +179,7 @@ public final class Standby {
     public synchronized long behindMillis() {
         return waiting.isEmpty()
                 ? 0
-                : TimeUnit.NANOSECONDS.toMillis(context.nanos() - waiting.getFirst().receivedNanos);
+                : TimeUnit.NANOSECONDS.toMillis(environment.nanos() - waiting.getFirst().receivedNanos);
     }
 
     /** Returns the newest content of each row that waits for the log. */
@@ -210,7 +213,7 @@ public final class Standby {
     private void adoptProven() {
         int proven = waiting.size();
         for (Iterator<Change> newest = waiting.descendingIterator();
-                newest.hasNext() && !isProven(newest.next().to, context.log); ) {
+                newest.hasNext() && !isProven(newest.next().to, store.log); ) {
             proven--;
         }
         for (; proven > 0; proven--) {
@@ -267,7 +270,7 @@ public final class Standby {
 
     /** Whether a change was made after the slave's table last changed. A copy can overtake the changes that it includes. */
     private boolean isLaterThanTable(StoredState before, StoredState after) {
-        Version own = context.mark.read().version;
+        Version own = store.mark.read().version;
         boolean passed = before.lineage.markOn(own.branch) > own.mark;
         if (passed || (tokenAtCopy.isPresent() && tokenAtCopy.getAsLong() < after.claim.token)) {
             tokenAtCopy = OptionalLong.empty();
@@ -283,7 +286,7 @@ public final class Standby {
         if (after.claim.mark > before.claim.mark) {
             witness.masterWrote();
         }
-        if (marks < MARKS_UNTIL_CURRENT && mayBeEdited(context.mark.read())) {
+        if (marks < MARKS_UNTIL_CURRENT && mayBeEdited(store.mark.read())) {
             // The change may be older than an edit of the slave's file.
             return;
         }
@@ -296,7 +299,7 @@ public final class Standby {
             if (row.size() > 0) {
                 witness.changed(old, row, !before.lineage.stamps.agree(after.lineage.stamps, Stamps.bucket(name)));
             } else if (old != null) {
-                witness.deleted(name, context.offsets.rows().containsKey(name));
+                witness.deleted(name, store.offsets.rows().containsKey(name));
             }
         });
     }

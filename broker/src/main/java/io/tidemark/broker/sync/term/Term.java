@@ -24,7 +24,7 @@ public abstract class Term {
         this.context = context;
         this.status = status;
         this.tidemark = context.connect();
-        this.served = new ServedOffsets(context);
+        this.served = new ServedOffsets(context.store, context.control);
     }
 
     /** Does the next piece of work, which may wait for Tidemark. Returns how long to pause afterwards, in milliseconds. */
@@ -93,10 +93,10 @@ public abstract class Term {
 
     /** Records a reset or delete in the stamps of some buckets. */
     public void renewStamps(IntPredicate buckets) {
-        context.mark.renewOnSlave(buckets);
+        context.store.mark.renewOnSlave(buckets);
     }
 
     public void deletedTopic(String topic) {
-        context.deletedTopics.add(topic);
+        context.inbox.deletedTopics.add(topic);
     }
 }

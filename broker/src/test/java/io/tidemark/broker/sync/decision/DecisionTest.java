@@ -36,12 +36,17 @@ class DecisionTest {
     }
 
     private static int bits(String facts) {
-        return Rule.all(Stream.of(facts.split(", ", -1)).filter(name -> !name.isEmpty()).map(Fact::valueOf).toArray(Fact[]::new));
+        return Rule.all(Stream.of(facts.split(", ", -1))
+                .filter(name -> !name.isEmpty())
+                .map(Fact::valueOf)
+                .toArray(Fact[]::new));
     }
 
     @Test
     void thePageListsEveryRuleInOrder() throws IOException {
-        assertThat(documented()).extracting(Line::rule).containsExactly(Stream.of(Rule.values()).map(Rule::name).toArray(String[]::new));
+        assertThat(documented())
+                .extracting(Line::rule)
+                .containsExactly(Stream.of(Rule.values()).map(Rule::name).toArray(String[]::new));
     }
 
     @ParameterizedTest
@@ -60,7 +65,9 @@ class DecisionTest {
                 first++;
             }
             if (Rule.first(facts).ordinal() != first) {
-                assertThat(Rule.first(facts)).as("facts %s", Integer.toBinaryString(facts)).hasToString(lines[first].rule);
+                assertThat(Rule.first(facts))
+                        .as("facts %s", Integer.toBinaryString(facts))
+                        .hasToString(lines[first].rule);
             }
         }
     }
@@ -74,15 +81,20 @@ class DecisionTest {
                     .findFirst()
                     .orElseThrow();
 
-            assertThat(decision.offset()).as(line.rule).isEqualTo(line.result.startsWith("take") ? (Long) OFFSET : null);
-            assertThat(decision.rule.difference == Difference.AHEAD).as(line.rule).isEqualTo(line.result.equals("keep, ahead"));
+            assertThat(decision.offset())
+                    .as(line.rule)
+                    .isEqualTo(line.result.startsWith("take") ? (Long) OFFSET : null);
+            assertThat(decision.rule.difference == Difference.AHEAD)
+                    .as(line.rule)
+                    .isEqualTo(line.result.equals("keep, ahead"));
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"MOVED", "UNPROVEN", "OBSERVER"})
     void aVetoKeepsTheOffsetAndStillTellsWhichIsLater(Fact veto) {
-        Facts behind = new Facts(Rule.all(Fact.SAME_LOG, Fact.USABLE, Fact.RESETS_INCLUDED), null).withOffsets(1L, OFFSET);
+        Facts behind =
+                new Facts(Rule.all(Fact.SAME_LOG, Fact.USABLE, Fact.RESETS_INCLUDED), null).withOffsets(1L, OFFSET);
 
         Decision vetoed = Decision.of(behind.with(veto, true));
 

@@ -76,7 +76,7 @@ class LineageTest {
         Lineage lineage = Lineage.parse(text + " later=1");
 
         assertThat(lineage.cursors.byName).isEqualTo(Map.of("half", new Cursor(50, 40), "pop0", new Cursor(7, 0)));
-        assertThat(lineage.withCheckpoints(lineage.checkpoints).format()).isEqualTo(text);
+        assertThat(lineage.with(lineage.checkpoints, lineage.versions).format()).isEqualTo(text);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.tidemark.broker.sync.publish;
+package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.TableCopy;
@@ -15,11 +15,11 @@ import java.util.Set;
  * again, and the plug-in does so only after a consumer has picked up the new offset. A reset therefore survives a crash
  * of the broker. Not thread-safe.
  */
-public final class HeldPositions {
+final class HeldPositions {
     private final BrokerOffsets offsets;
     private final TableCopy copy;
 
-    public HeldPositions(BrokerOffsets offsets, TableCopy copy) {
+    HeldPositions(BrokerOffsets offsets, TableCopy copy) {
         this.offsets = offsets;
         this.copy = copy;
     }
@@ -28,10 +28,10 @@ public final class HeldPositions {
      * Resets positions in the broker. The copy must already have Tidemark's values for them. An offset that was lowered to
      * the end of its queue is written at once, because the next master would lower it to a later end.
      */
-    public void reset(String row, Map<Integer, Long> positions) {
+    void reset(String row, Map<Integer, Long> positions) {
         if (!positions.isEmpty()) {
             offsets.reset(row, positions);
-            copy.frozen().computeIfAbsent(row, name -> new HashSet<>()).addAll(positions.keySet());
+            copy.held().computeIfAbsent(row, name -> new HashSet<>()).addAll(positions.keySet());
             List<Integer> lowered = new ArrayList<>(positions.keySet());
             lowered.removeIf(queueId -> Objects.equals(positions.get(queueId), copy.get(row, queueId)));
             copy.resend(row, lowered);
@@ -42,7 +42,7 @@ public final class HeldPositions {
      * Resets a row to exactly these positions. The row is removed first only if it has other positions, because a query in
      * between would find no offset.
      */
-    public void replace(String row, Map<Integer, Long> positions) {
+    void replace(String row, Map<Integer, Long> positions) {
         Map<Integer, Long> live = offsets.rows().get(row);
         if (live != null && !positions.keySet().containsAll(live.keySet())) {
             offsets.remove(row);
@@ -53,7 +53,7 @@ public final class HeldPositions {
     /** Schedules the positions that consumers have picked up for writing, and returns the names of their rows. */
     List<String> releasePickedUp() {
         List<String> released = new ArrayList<>();
-        copy.frozen().forEach((row, queueIds) -> {
+        copy.held().forEach((row, queueIds) -> {
             if (!offsets.rows().containsKey(row)) {
                 // The topic or group was deleted, and the reset must not apply to a new one of the same name.
                 queueIds.forEach(queueId -> offsets.cancelReset(row, queueId));
@@ -66,13 +66,13 @@ public final class HeldPositions {
                 released.add(row);
             }
         });
-        copy.frozen().values().removeIf(Set::isEmpty);
+        copy.held().values().removeIf(Set::isEmpty);
         return released;
     }
 
     /** Cancels the pending resets of some positions, which have since been set to other values. */
     void cancel(String row, Collection<Integer> queueIds) {
-        Set<Integer> held = copy.frozen().getOrDefault(row, new HashSet<>());
+        Set<Integer> held = copy.held().getOrDefault(row, new HashSet<>());
         for (int queueId : queueIds) {
             if (held.remove(queueId)) {
                 offsets.cancelReset(row, queueId);
@@ -82,7 +82,7 @@ public final class HeldPositions {
 
     /** Cancels all pending resets. Tidemark still holds them for the next master. */
     void cancelAll() {
-        copy.frozen().forEach((row, queueIds) -> queueIds.forEach(queueId -> offsets.cancelReset(row, queueId)));
-        copy.frozen().clear();
+        copy.held().forEach((row, queueIds) -> queueIds.forEach(queueId -> offsets.cancelReset(row, queueId)));
+        copy.held().clear();
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync.term;
 
 import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.progress.HeldServices;
@@ -11,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * no use, because the broker redelivers all that is due within moments. The {@link HeldServices} wait with it. {@link #poll} and
  * {@link #release} belong to the thread {@code tidemark-timer}.
  */
-public final class DelayedDelivery {
+public final class HeldDelivery {
+    public final HeldServices services;
     private final DelayLevels levels;
-    private final HeldServices services;
     private final boolean holds;
     private final PluginLog logger;
 
@@ -23,9 +24,9 @@ public final class DelayedDelivery {
     private volatile @Nullable DelayOffsets loaded;
     private volatile @Nullable DelayOffsets begun;
 
-    DelayedDelivery(DelayLevels levels, HeldServices services, boolean holds, PluginLog logger) {
-        this.levels = levels;
-        this.services = services;
+    HeldDelivery(Broker broker, boolean holds, PluginLog logger) {
+        this.levels = broker.delayLevels();
+        this.services = new HeldServices(broker.ownServices(), holds);
         this.holds = holds;
         this.logger = logger;
     }

@@ -1,10 +1,11 @@
-package io.tidemark.broker.sync.publish;
+package io.tidemark.broker.sync.master;
 
+import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.AdminChange;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.TableCopy;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Inbox;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Row;
@@ -22,15 +23,17 @@ final class AdminWrites {
         void send(List<Row> rows, List<Row> previous) throws IOException;
     }
 
-    private final Context context;
+    private final Inbox inbox;
+    private final PluginLog logger;
     private final TableCopy copy;
     private final long token;
 
     /** The claim's sequence number when it was last read. */
     private long storedSequence;
 
-    AdminWrites(Context context, TableCopy copy, Claim claim) {
-        this.context = context;
+    AdminWrites(Inbox inbox, PluginLog logger, TableCopy copy, Claim claim) {
+        this.inbox = inbox;
+        this.logger = logger;
         this.copy = copy;
         this.token = claim.token;
         this.storedSequence = claim.sequence;
@@ -64,14 +67,14 @@ final class AdminWrites {
         } catch (RejectedException e) {
             // Sending it again would block all later writes.
             if (!e.isTransient() && !e.isFenced()) {
-                context.logger.warn("the history will lack the change of "
-                        + rows.get(0).key() + " from " + next.command.address + ": " + e.getMessage());
+                logger.warn("the history will lack the change of " + rows.get(0).key() + " from " + next.command.address
+                        + ": " + e.getMessage());
                 giveUp(rows);
             }
             throw e;
         }
         rows.forEach(this::remember);
-        context.adminChanges.finished();
+        inbox.adminChanges.finished();
         return true;
     }
 
@@ -81,7 +84,7 @@ final class AdminWrites {
             copy.update(row.key(), Rows.positions(row));
             copy.markUnsent(row);
         }
-        context.adminChanges.finished();
+        inbox.adminChanges.finished();
     }
 
     private void remember(Row written) {

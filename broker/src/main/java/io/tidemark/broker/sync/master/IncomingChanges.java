@@ -1,11 +1,14 @@
-package io.tidemark.broker.sync.publish;
+package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.TableCopy;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Control;
+import io.tidemark.broker.sync.term.Inbox;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
 import java.util.ArrayList;
@@ -19,7 +22,10 @@ import java.util.TreeMap;
 
 /** Applies the changes that were made in Tidemark to an attached master's table and to its copy. Not thread-safe. */
 final class IncomingChanges {
-    private final Context context;
+    private final OwnStore store;
+    private final Inbox inbox;
+    private final Control control;
+    private final Notices notices;
     private final TableCopy copy;
     private final HeldPositions held;
 
@@ -31,8 +37,11 @@ final class IncomingChanges {
 
     private Set<String> replacedEarlier = new HashSet<>();
 
-    IncomingChanges(Context context, TableCopy copy, HeldPositions held) {
-        this.context = context;
+    IncomingChanges(OwnStore store, Inbox inbox, Control control, Notices notices, TableCopy copy, HeldPositions held) {
+        this.store = store;
+        this.inbox = inbox;
+        this.control = control;
+        this.notices = notices;
         this.copy = copy;
         this.held = held;
     }
@@ -61,19 +70,19 @@ final class IncomingChanges {
                     if (Rows.isReset(change)) {
                         reset.add(change.key());
                     }
-                    if (!context.followsChanges(change.key())) {
+                    if (!inbox.followsChanges(change.key())) {
                         decline(change, batch);
                     } else {
                         apply(change, batch);
                     }
                 }
             }
-            context.overruleAdmins(changes.rows);
+            inbox.overruleAdmins(changes.rows);
         } finally {
             // Even after an internal error, or every retry would move the consumers back again.
             if (!reset.isEmpty()) {
-                context.mark.setSeen(changes.revision);
-                context.mark.renewAndAdvance(Stamps.bucketsOf(reset));
+                store.mark.setRevision(changes.revision);
+                store.mark.renewAndAdvance(Stamps.bucketsOf(reset));
             }
         }
         replacedEarlier = replaced;
@@ -85,11 +94,11 @@ final class IncomingChanges {
     private void decline(Row change, Map<String, Row> batch) {
         String name = change.key();
         if (Rows.isReset(change)) {
-            context.notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
+            notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
         }
-        boolean isAbsent = !context.offsets.rows().containsKey(name) && !wasReplaced(name);
-        if (isAbsent && (!context.control.changesOffsets() || !Rows.isReset(change))) {
-            context.retained.add(name);
+        boolean isAbsent = !store.offsets.rows().containsKey(name) && !wasReplaced(name);
+        if (isAbsent && (!control.changesOffsets() || !Rows.isReset(change))) {
+            inbox.retained.add(name);
             return;
         }
         batch.remove(name);
@@ -108,7 +117,7 @@ final class IncomingChanges {
             return;
         }
         SortedMap<Integer, Long> ownChanges = Rows.positions(unsent);
-        Map<Integer, Long> live = context.offsets.rows().get(name);
+        Map<Integer, Long> live = store.offsets.rows().get(name);
         Map<Integer, Long> resets = new TreeMap<>();
         held.cancel(name, stored.keySet());
         for (int i = 0; i < change.size(); i++) {
@@ -120,9 +129,9 @@ final class IncomingChanges {
                 ownChanges.remove(queueId);
             } else if (!movedHere) {
                 if (own != null && change.offset(i) < own) {
-                    context.mark.rewindListener().accept(name);
+                    store.mark.rewindListener().accept(name);
                 }
-                context.offsets.commit(name, queueId, clamp(name, queueId, change.offset(i)));
+                store.offsets.commit(name, queueId, clamp(name, queueId, change.offset(i)));
             }
         }
         copy.update(name, stored);
@@ -137,6 +146,6 @@ final class IncomingChanges {
     }
 
     private long clamp(String name, int queueId, long offset) {
-        return context.log.clamp(RowNames.topic(name), queueId, offset, Long.MAX_VALUE);
+        return store.log.clamp(RowNames.topic(name), queueId, offset, Long.MAX_VALUE);
     }
 }

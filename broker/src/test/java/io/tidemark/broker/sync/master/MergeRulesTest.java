@@ -1,11 +1,10 @@
-package io.tidemark.broker.sync;
+package io.tidemark.broker.sync.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.RulesFixture;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.Stamps;
-import io.tidemark.broker.sync.master.Merge;
-import io.tidemark.broker.sync.master.Origin;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.table.TableCopy;
@@ -84,8 +83,8 @@ class MergeRulesTest extends RulesFixture {
             broker.commit(ROW, 0, own);
         }
         Evidence evidence = evidence(claim(relation), table);
-        context.mark.replace(context.mark.read(), evidence.own);
-        Origin origin = new Origin(context, broker.end, () -> {});
+        context.store.mark.replace(context.store.mark.read(), evidence.own);
+        Origin origin = new Origin(context.store, broker.end, () -> {});
         broker.end = 2_000;
         if (how.contains("moved")) {
             broker.commit(ROW, 0, 150);
@@ -96,11 +95,13 @@ class MergeRulesTest extends RulesFixture {
         }
         store(stored, how);
         Merge merge = new Merge(
-                context,
+                context.store,
+                context.inbox,
+                context.notices,
                 new StoredOffsets(tidemark.connect(), evidence.claim, 0),
                 evidence,
                 origin,
-                new ServedOffsets(context));
+                new ServedOffsets(context.store, context.control));
 
         assertThat(describe(merge, merge.run())).isEqualTo(result);
     }
@@ -132,6 +133,7 @@ class MergeRulesTest extends RulesFixture {
                 + " rewound".repeat(merge.report.rewound)
                 + " declined".repeat(merge.report.declined)
                 + " dropped".repeat(merge.report.droppedChanges)
-                + " retained".repeat(context.retained.supersede(row -> true).size());
+                + " retained"
+                        .repeat(context.inbox.retained.supersede(row -> true).size());
     }
 }

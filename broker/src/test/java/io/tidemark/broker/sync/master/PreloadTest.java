@@ -1,12 +1,11 @@
-package io.tidemark.broker.sync;
+package io.tidemark.broker.sync.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.RulesFixture;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.Stamps;
-import io.tidemark.broker.sync.master.Origin;
-import io.tidemark.broker.sync.master.Preload;
 import io.tidemark.broker.sync.term.ServedOffsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -40,20 +39,21 @@ class PreloadTest extends RulesFixture {
             long stamp) {
         broker.commit(ROW, 0, own);
         Evidence evidence = evidence(claim(Evidence.Log.SAME), table);
-        context.mark.replace(context.mark.read(), evidence.own);
-        Origin origin = new Origin(context, broker.end, () -> {});
+        context.store.mark.replace(context.store.mark.read(), evidence.own);
+        Origin origin = new Origin(context.store, broker.end, () -> {});
         if (how.equals("touched")) {
-            context.touched.add(ROW, 0);
+            context.store.touched.add(ROW, 0);
         }
         StoredState state = new StoredState(
                 evidence.claim, 1, stored == null ? Map.of() : Map.of(ROW, row(ROW, stored, how.equals("held"))));
 
-        assertThat(new Preload(context, origin, new ServedOffsets(context), evidence).run(state))
+        assertThat(new Preload(context.store, origin, new ServedOffsets(context.store, context.control), evidence)
+                        .run(state))
                 .isEqualTo(taken);
 
         assertThat(broker.offset(ROW, 0)).isEqualTo(offset);
         assertThat(origin.table.changes()).isEmpty();
         assertThat(text(origin.state.version)).isEqualTo(version);
-        assertThat(context.mark.read().stamps.of(Stamps.bucket(ROW))).isEqualTo(stamp);
+        assertThat(context.store.mark.read().stamps.of(Stamps.bucket(ROW))).isEqualTo(stamp);
     }
 }

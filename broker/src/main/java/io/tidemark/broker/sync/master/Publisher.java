@@ -1,8 +1,9 @@
-package io.tidemark.broker.sync.publish;
+package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.TableState;
+import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.report.Invariant;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.Commits;
@@ -10,6 +11,8 @@ import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Inbox;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.SkippedPositions;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.RejectedException;
@@ -42,14 +45,14 @@ import org.jspecify.annotations.Nullable;
  * <p>The changes of admin tools are written ahead of the batch, whose rows are then read again. Otherwise the batch would
  * publish them without their author.
  */
-public final class Publisher {
+final class Publisher {
     private static final long MILLIS = 1_000_000;
 
     /** The shortest pause between scans, unless a synchronous commit waits. Each write costs the cluster a log entry. */
     private static final long SCAN_NANOS_MIN = 25 * MILLIS;
 
     /** The longest pause between two writes. */
-    public static final long HEARTBEAT_MILLIS = 1_500;
+    static final long HEARTBEAT_MILLIS = 1_500;
 
     private static final long RETRY_SKIPPED_NANOS = 60_000 * MILLIS;
 
@@ -69,7 +72,9 @@ public final class Publisher {
 
     private static final long ACTIVE_SCAN_NANOS_PER_ROW = 50_000;
 
-    private final Context context;
+    private final OwnStore store;
+    private final Inbox inbox;
+    private final Environment environment;
     private final Tidemark tidemark;
     private final Claim claim;
     private final long token;
@@ -88,10 +93,10 @@ public final class Publisher {
     private final Map<String, Long> activeRows = new HashMap<>();
 
     private @Nullable Batch batch;
-    private long seen;
+    private long appliedRevision;
     private long sequence;
     private long durableSequence;
-    private long durableSeen;
+    private long durableRevision;
     /** The mark of the last batch that became durable; 0 before the first. */
     private long durableMark;
     /** Whether Tidemark's offsets are left alone, because they are another log's and this broker has none yet. */
@@ -145,7 +150,7 @@ public final class Publisher {
      * @param sequence at least every sequence number that was sent under this claim
      * @param dormant whether to send no offsets until the broker's table has one
      */
-    public Publisher(
+    Publisher(
             Context context,
             Tidemark tidemark,
             StoredOffsets stored,
@@ -154,67 +159,69 @@ public final class Publisher {
             LineageWriter lineage,
             Supplier<OwnProgress> progress,
             boolean dormant) {
-        this.context = context;
+        this.store = context.store;
+        this.inbox = context.inbox;
+        this.environment = context.environment;
         this.tidemark = tidemark;
         this.claim = stored.claim;
         this.token = stored.claim.token;
         this.copy = copy;
-        this.held = new HeldPositions(context.offsets, copy);
-        this.incoming = new IncomingChanges(context, copy, held);
+        this.held = new HeldPositions(context.store.offsets, copy);
+        this.incoming = new IncomingChanges(context.store, context.inbox, context.control, context.notices, copy, held);
         this.skipped = new SkippedPositions(context.logger, context.notices);
-        this.adminWrites = new AdminWrites(context, copy, stored.claim);
-        copy.follow(context.resetsInFlight);
-        copy.onRewind(context.mark.rewindListener());
-        this.seen = stored.revision;
+        this.adminWrites = new AdminWrites(context.inbox, context.logger, copy, stored.claim);
+        copy.follow(context.inbox.resetsInFlight);
+        copy.onRewind(context.store.mark.rewindListener());
+        this.appliedRevision = stored.revision;
         this.sequence = sequence;
         this.durableSequence = stored.claim.sequence;
-        this.holdBack = new HoldBack(context);
+        this.holdBack = new HoldBack(context.store, context.control, context.notices, context.environment);
         this.lineage = lineage;
         this.progress = progress;
         this.dormant = dormant;
-        this.retriedNanos = context.nanos();
+        this.retriedNanos = context.environment.nanos();
         this.writtenNanos = retriedNanos;
         this.postponedNanos = retriedNanos;
     }
 
     /** Whether Tidemark still has this publisher's claim and writes. It lacks writes if it was restored from a backup. */
-    public boolean isCurrent(Claim claim) {
+    boolean isCurrent(Claim claim) {
         return claim.token == token && claim.sequence >= durableSequence;
     }
 
     /** Continues after a failure, with a claim that {@link #isCurrent}. */
-    public void reconnected(Claim claim) {
+    void reconnected(Claim claim) {
         adminWrites.reconnected(claim);
     }
 
     /** Returns the revision up to which Tidemark's changes have been applied. */
-    public long seen() {
-        return seen;
+    long appliedRevision() {
+        return appliedRevision;
     }
 
-    public long sequence() {
+    long sequence() {
         return sequence;
     }
 
-    public long durableMark() {
+    long durableMark() {
         return durableMark;
     }
 
-    public SkippedPositions skipped() {
+    SkippedPositions skipped() {
         return skipped;
     }
 
     /** Returns the claim with the lineage that Tidemark has now. */
-    public Claim published() {
+    Claim published() {
         return claim.with(lineage.durable(), dormant ? claim.logPosition : holdBack.safePosition());
     }
 
     /** Returns the number of changed positions that are not durable yet. Scans the whole table. */
-    public int countBacklog() {
+    int countBacklog() {
         return copy.countChanges() + batchSize();
     }
 
-    public int batchSize() {
+    int batchSize() {
         return batch == null
                 ? 0
                 : batch.rows.values().stream()
@@ -223,25 +230,25 @@ public final class Publisher {
     }
 
     /** Makes the next batch depend on the end of the log even if no offset has changed. */
-    public void renewCheckpoint() {
+    void renewCheckpoint() {
         needsLogEnd = true;
     }
 
     /** Whether a batch has been read but not yet written. */
-    public boolean hasBatch() {
+    boolean hasBatch() {
         return batch != null;
     }
 
     /** Counts the recently changed rows as unsent. After an overflow, Tidemark accepts writes without applying them. */
-    public void distrustRecentWrites() {
+    void distrustRecentWrites() {
         for (String name : activeRows.keySet()) {
-            boolean deleted = !context.offsets.rows().containsKey(name);
+            boolean deleted = !store.offsets.rows().containsKey(name);
             copy.markUnsent(Rows.of(name, deleted, deleted ? new TreeMap<>() : copy.row(name)));
         }
     }
 
     /** Ends publishing, and returns the changes that were not sent, by row name. */
-    public Map<String, Row> stop() {
+    Map<String, Row> stop() {
         held.cancelAll();
         if (batch != null) {
             batch.rows.values().forEach(copy::markUnsent);
@@ -252,26 +259,27 @@ public final class Publisher {
     }
 
     /** Sends all remaining changes, unless the log does not become safe within a second. */
-    public void flush() throws IOException {
-        long deadlineNanos = context.nanos() + 1_000 * MILLIS;
+    void flush() throws IOException {
+        long deadlineNanos = environment.nanos() + 1_000 * MILLIS;
         needsLogEnd = true;
-        for (int scans = 0; !isDormant() && (batch != null || scans == 0) && context.nanos() - deadlineNanos < 0; ) {
+        for (int scans = 0;
+                !isDormant() && (batch != null || scans == 0) && environment.nanos() - deadlineNanos < 0; ) {
             if (batch == null) {
                 scannedMark = 0;
                 scans++;
             }
             if (!step()) {
-                context.environment.pause(1);
+                environment.pause(1);
             }
         }
     }
 
     /** Scans if a scan is due, and sends at most one write. Returns whether a write became durable. */
-    public boolean step() throws IOException {
-        if (context.nanos() - postponedNanos < 0 && !context.commits.isAwaited()) {
+    boolean step() throws IOException {
+        if (environment.nanos() - postponedNanos < 0 && !inbox.commits.isAwaited()) {
             return false;
         }
-        postponedNanos = context.nanos();
+        postponedNanos = environment.nanos();
         try {
             return scanAndSend();
         } catch (RejectedException e) {
@@ -279,25 +287,25 @@ public final class Publisher {
                 throw e;
             }
             // Reconnecting, as after other failures, would add to the node's load.
-            postponedNanos = context.nanos() + e.postponedMillis() * MILLIS;
+            postponedNanos = environment.nanos() + e.postponedMillis() * MILLIS;
             return false;
         }
     }
 
     private boolean scanAndSend() throws IOException {
-        long now = context.nanos();
+        long now = environment.nanos();
         if (batch == null && !isDormant()) {
             batch = scan(now);
         }
-        if (context.mark.isReplaced()) {
+        if (store.mark.isReplaced()) {
             // The batch may have another broker's offsets. A new term will merge them.
             return false;
         }
         Batch current = batch;
-        AdminChanges.Next admin = context.adminChanges.next();
+        AdminChanges.Next admin = inbox.adminChanges.next();
         if (current != null && admin != null && !admin.equals(current.admin)) {
             current.admin = admin;
-            current.logPosition = context.log.writtenEnd();
+            current.logPosition = store.log.writtenEnd();
         }
         if (current != null && !current.waiters.isEmpty()) {
             holdBack.commitWaits();
@@ -306,7 +314,7 @@ public final class Publisher {
             if (admin != null) {
                 return sendAhead(current, admin);
             }
-            if (!context.adminChanges.mayAffect(current.rows.keySet())) {
+            if (!inbox.adminChanges.mayAffect(current.rows.keySet())) {
                 send(current);
                 return true;
             }
@@ -317,7 +325,7 @@ public final class Publisher {
             write(new Write(
                     token,
                     ++sequence,
-                    durableSeen,
+                    durableRevision,
                     holdBack.safePosition(),
                     0,
                     skipped.count(),
@@ -330,24 +338,24 @@ public final class Publisher {
     }
 
     private boolean isDormant() {
-        dormant = dormant && !context.hasOffsets() && !context.commits.isAwaited();
+        dormant = dormant && !store.hasOffsets() && !inbox.commits.isAwaited();
         return dormant;
     }
 
     private @Nullable Batch scan(long now) {
-        if (context.mark.sendable() == scannedMark
+        if (store.mark.sendable() == scannedMark
                 && (holdBack.isPaused()
                         || now - scannedNanos < Math.max(SCAN_NANOS_MIN, tidemark.pauseMillis() * MILLIS))
-                && !context.commits.isAwaited()) {
+                && !inbox.commits.isAwaited()) {
             return null;
         }
         scannedNanos = now;
         // The order matters: the commits, the stamps and the mark of their resets, the table, and the end of the log.
-        Commits.Taken commits = context.commits.take();
-        Stamps stamps = context.mark.read().stamps;
-        long mark = context.mark.sendable();
+        Commits.Taken commits = inbox.commits.take();
+        Stamps stamps = store.mark.read().stamps;
+        long mark = store.mark.sendable();
         Set<String> names = new HashSet<>(commits.positions.keySet());
-        for (String name : context.retained.takeSuperseded()) {
+        for (String name : inbox.retained.takeSuperseded()) {
             copy.markUnsent(Rows.deleted(name));
             names.add(name);
         }
@@ -357,7 +365,7 @@ public final class Publisher {
         }
         long fullPause = FULL_SCAN_NANOS_PER_POSITION * copy.positions();
         boolean full = mark != scannedMark || (fullPause <= FULL_SCAN_NANOS_MAX && now - fullScanNanos >= fullPause);
-        int active = activeRows.size() + copy.frozen().size();
+        int active = activeRows.size() + copy.held().size();
         if (full || !commits.waiters.isEmpty() || now - activeScanNanos >= ACTIVE_SCAN_NANOS_PER_ROW * active) {
             activeScanNanos = now;
             fullScanNanos = full ? now : fullScanNanos;
@@ -370,10 +378,10 @@ public final class Publisher {
         }
         Map<String, Row> changes = full ? copy.takeChanges() : copy.takeChanges(names);
         // A stamp that was renewed during the scan may or may not cover what the scan has read.
-        stamps = stamps.sharedWith(context.mark.read().stamps);
+        stamps = stamps.sharedWith(store.mark.read().stamps);
         OwnProgress reached = progress.get();
         boolean moved = !changes.isEmpty() || !reached.equals(scannedProgress) || !stamps.equals(scannedStamps);
-        if (!moved && commits.waiters.isEmpty() && mark == scannedMark && context.adminChanges.isEmpty()) {
+        if (!moved && commits.waiters.isEmpty() && mark == scannedMark && inbox.adminChanges.isEmpty()) {
             return null;
         }
         scannedProgress = reached;
@@ -382,7 +390,7 @@ public final class Publisher {
         changes.keySet().forEach(name -> activeRows.put(name, now));
         long logPosition = holdBack.safePosition();
         if (moved || needsLogEnd || logPosition == 0 || now - logEndNanos >= CHECKPOINT_NANOS) {
-            logPosition = context.log.writtenEnd();
+            logPosition = store.log.writtenEnd();
             needsLogEnd = false;
             logEndNanos = now;
         }
@@ -395,7 +403,7 @@ public final class Publisher {
         long number = adminWrites.isInDoubt(admin) ? admin.sequence : sequence + 1;
         sequence = Math.max(sequence, number);
         for (String name : names) {
-            activeRows.put(name, context.nanos());
+            activeRows.put(name, environment.nanos());
             Row unsent = current.rows.remove(name);
             if (unsent != null) {
                 copy.markUnsent(unsent);
@@ -404,13 +412,13 @@ public final class Publisher {
         try {
             return adminWrites.write(admin, number, (rows, previous) -> {
                 rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
-                String text = lineage.next(holdBack, 0, current.progress, context.mark.read().stamps);
+                String text = lineage.next(holdBack, 0, current.progress, store.mark.read().stamps);
                 Write write = request(number, SkippedPositions.sendable(rows), 0, text);
                 skipped.record(rows, write(new Write(write, admin.command, SkippedPositions.sendable(previous))));
             });
         } finally {
             current.rows.putAll(copy.takeChanges(names));
-            current.logPosition = context.log.writtenEnd();
+            current.logPosition = store.log.writtenEnd();
         }
     }
 
@@ -420,56 +428,49 @@ public final class Publisher {
         boolean last = rows.size() == current.rows.size();
         rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
         long mark = last ? current.mark : 0;
-        skipped.record(
-                rows,
-                write(
-                        SkippedPositions.sendable(rows),
-                        mark,
-                        lineage.next(holdBack, mark, current.progress, current.stamps)));
+        String text = lineage.next(holdBack, mark, current.progress, current.stamps);
+        // A new sequence number fences any earlier write that is still in flight.
+        skipped.record(rows, write(request(++sequence, SkippedPositions.sendable(rows), mark, text)));
         rows.forEach(row -> current.rows.remove(row.key()));
         if (!last) {
             return;
         }
         batch = null;
         if (durableMark == 0) {
-            context.mark.clear(TableState.LOST);
-            context.store.trustDelays();
-            context.store.setMerged();
+            store.mark.clear(TableState.LOST);
+            store.record.trustDelays();
+            store.record.setMerged();
         }
         durableMark = current.mark;
         skipped.respond(current.waiters);
     }
 
-    /** Sends a write under a new sequence number, which fences any earlier write that is still in flight. */
-    private List<Rejection> write(List<Row> rows, long mark, String text) throws IOException {
-        return write(request(++sequence, rows, mark, text));
-    }
-
     private Write request(long number, List<Row> rows, long mark, String text) {
-        boolean awaited = context.commits.isAwaited() || (batch != null && !batch.waiters.isEmpty());
+        boolean awaited = inbox.commits.isAwaited() || (batch != null && !batch.waiters.isEmpty());
 
-        return new Write(token, number, seen, holdBack.safePosition(), mark, skipped.count(), text, rows, !awaited);
+        return new Write(
+                token, number, appliedRevision, holdBack.safePosition(), mark, skipped.count(), text, rows, !awaited);
     }
 
     private List<Rejection> write(Write write) throws IOException {
         List<Rejection> rejections = tidemark.write(write);
         lineage.written(write.lineage, write.mark);
         durableSequence = write.sequence;
-        durableSeen = write.seen;
-        writtenNanos = context.nanos();
+        durableRevision = write.seen;
+        writtenNanos = environment.nanos();
         return rejections;
     }
 
-    /** Applies a watch response, which must follow the revision {@link #seen}. */
-    public void apply(RowPage changes) {
+    /** Applies a watch response, which must follow the revision {@link #appliedRevision}. */
+    void apply(RowPage changes) {
         needsLogEnd |= incoming.apply(changes, batch == null ? new HashMap<>() : batch.rows);
-        seen = changes.revision;
+        appliedRevision = changes.revision;
         Batch outdated = batch;
         if (outdated != null && changes.rows.stream().anyMatch(Rows::isReset)) {
             // The write that confirms a reset must have the reset's mark and stamps.
             outdated.rows.values().forEach(copy::markUnsent);
             scannedMark = 0;
-            batch = scan(context.nanos());
+            batch = scan(environment.nanos());
             Objects.requireNonNull(batch).waiters.addAll(outdated.waiters);
         }
     }

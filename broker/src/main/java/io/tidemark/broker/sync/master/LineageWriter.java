@@ -1,4 +1,4 @@
-package io.tidemark.broker.sync.publish;
+package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.Checkpoint;
@@ -6,7 +6,7 @@ import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.Version;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.wire.Claim;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,13 +14,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Produces the {@link Lineage} of each write under one claim. Not thread-safe. */
-public final class LineageWriter {
+final class LineageWriter {
     /** The older checkpoints are renewed every 1, 8, 64 ... marks, so the oldest reaches back one to ten hours. */
     private static final int OLDER_CHECKPOINTS = 6;
 
     private static final int AGE_FACTOR = 8;
 
-    private final Context context;
+    private final OwnStore store;
     private final String cluster;
     private final long branch;
     private final long inheritedDeletion;
@@ -50,9 +50,9 @@ public final class LineageWriter {
     private long writtenDeletion;
 
     /** @param ancestors the versions that the branch descends from, newest first */
-    public LineageWriter(Context context, Claim claim, Evidence evidence, long branch, List<Version> ancestors) {
-        this.context = context;
-        this.cluster = Lineage.clusterName(context.broker.cluster());
+    LineageWriter(OwnStore store, Claim claim, Evidence evidence, long branch, List<Version> ancestors) {
+        this.store = store;
+        this.cluster = Lineage.clusterName(store.broker.cluster());
         this.branch = branch;
         this.inheritedDeletion = Math.min(evidence.lineage.topicDeletedPosition, evidence.provenPosition);
         this.ancestors = ancestors;
@@ -62,7 +62,8 @@ public final class LineageWriter {
         this.stamps = evidence.lineage.stamps;
         this.versions = evidence.onLower().isTaken() ? evidence.lineage.versions : Collections.emptyList();
         // A table of unknown history may have seen a topic's deletion.
-        List<Checkpoint> proven = evidence.onMissing().isTaken() ? evidence.lineage.checkpoints : Collections.emptyList();
+        List<Checkpoint> proven =
+                evidence.onMissing().isTaken() ? evidence.lineage.checkpoints : Collections.emptyList();
         older.addAll(proven.subList(Math.max(0, proven.size() - OLDER_CHECKPOINTS), proven.size()));
     }
 
@@ -72,7 +73,7 @@ public final class LineageWriter {
     }
 
     void beforeFullScan() {
-        scannedDeletion = context.store.topicDeletedPosition();
+        scannedDeletion = store.record.topicDeletedPosition();
     }
 
     /** @param mark the mark that the write completes, or 0 if more writes of its batch follow */
@@ -83,13 +84,13 @@ public final class LineageWriter {
                 holdBack.replicatedPosition(), holdBack.replicatedPosition() == latest.position ? latest : replicated);
         List<Checkpoint> checkpoints = new ArrayList<>();
         // A later checkpoint would prove a deleted topic's remaining offsets for a new topic of the same name.
-        long deletion = context.store.topicDeletedPosition();
+        long deletion = store.record.topicDeletedPosition();
         boolean hasOldRows = deletion > (mark == 0 ? writtenDeletion : scannedDeletion) && latest.position > deletion;
         if ((ownsAll || mark != 0) && !hasOldRows) {
             checkpoints.add(replicated);
             checkpoints.addAll(older);
             checkpoints.removeIf(prefix ->
-                    prefix.position > latest.position || prefix.position < context.store.topicDeletedPosition());
+                    prefix.position > latest.position || prefix.position < store.record.topicDeletedPosition());
             checkpoints.add(latest);
             checkpoints.sort(Comparator.comparingLong(prefix -> -prefix.position));
             for (int i = checkpoints.size() - 1; i > 0; i--) {
@@ -101,20 +102,20 @@ public final class LineageWriter {
         }
         return new Lineage(
                         cluster,
-                        context.store.id(),
-                        context.store.saves(),
-                        context.mark.read().seen,
-                        context.broker.hasLocalPopRecords(),
+                        store.record.id(),
+                        store.record.saves(),
+                        store.mark.read().appliedRevision,
+                        store.broker.hasLocalPopRecords(),
                         checkpoints,
                         mark == 0 ? versions : versionsAt(mark),
                         progress,
                         stamps,
-                        Math.max(inheritedDeletion, context.store.topicDeletedPosition()))
+                        Math.max(inheritedDeletion, store.record.topicDeletedPosition()))
                 .format();
     }
 
     private Checkpoint at(long position, Checkpoint known) {
-        return known.position == position ? known : Checkpoint.of(context.log, position);
+        return known.position == position ? known : Checkpoint.of(store.log, position);
     }
 
     private List<Version> versionsAt(long mark) {

@@ -4,10 +4,13 @@ import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.OwnProgress;
+import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.progress.MasterCursors;
 import io.tidemark.broker.sync.report.Notice;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.report.Notices;
+import io.tidemark.broker.sync.term.HeldDelivery;
+import io.tidemark.broker.sync.term.OwnStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,14 +19,16 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delay offsets of one {@link MasterTerm}: those that it takes from Tidemark, and those that it publishes. The {@link
- * MasterCursors} are taken and published with them.
+ * The broker's own progress in one {@link MasterTerm}: the delay offsets and {@link MasterCursors} that it takes and publishes.
  */
-final class MasterDelays {
+final class MasterProgress {
     /** How long to wait for the broker to start delivering, which it does at about the time that it becomes master. */
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    private final Context context;
+    private final OwnStore store;
+    private final HeldDelivery delivery;
+    private final Notices notices;
+    private final Environment environment;
     private final Role role;
     private final MasterCursors cursors;
     private final long startedNanos;
@@ -40,12 +45,15 @@ final class MasterDelays {
 
     private boolean late;
 
-    MasterDelays(Context context, Role role) {
-        this.context = context;
+    MasterProgress(OwnStore store, HeldDelivery delivery, Notices notices, Environment environment, Role role) {
+        this.store = store;
+        this.delivery = delivery;
+        this.notices = notices;
+        this.environment = environment;
         this.role = role;
-        this.cursors = new MasterCursors(context.broker, context.services, context.notices, role);
-        this.isFirst = context.delivery.begun() == null;
-        this.startedNanos = context.nanos();
+        this.cursors = new MasterCursors(store.broker, delivery.services, notices, role);
+        this.isFirst = delivery.begun() == null;
+        this.startedNanos = environment.nanos();
     }
 
     /** Takes what the evidence of an earlier state proves. */
@@ -60,12 +68,12 @@ final class MasterDelays {
             return;
         }
         preload(evidence);
-        DelayOffsets begun = context.delivery.begun();
+        DelayOffsets begun = delivery.begun();
         if (isFirst && begun != null && taken.leadOver(begun) > 0 && !role.isActing()) {
             late = true;
-            context.notices.raise(
+            notices.raise(
                     Notice.LATE_LOAD,
-                    "repeatedDelayedMessages=" + taken.leadOver(begun) + " address=" + context.broker.address());
+                    "repeatedDelayedMessages=" + taken.leadOver(begun) + " address=" + store.broker.address());
         }
         isFirst = false;
         cursors.take(evidence);
@@ -75,8 +83,7 @@ final class MasterDelays {
                     ? 0
                     : evidence.lineage.delays.leadOver(delaysToPublish().max(loaded));
             if (declined > 0) {
-                context.notices.raise(
-                        objection, "repeatedDelayedMessages=" + declined + " address=" + context.broker.address());
+                notices.raise(objection, "repeatedDelayedMessages=" + declined + " address=" + store.broker.address());
             }
         });
     }
@@ -94,15 +101,15 @@ final class MasterDelays {
     /** Reports how many deliveries the taken offsets have avoided, once that is known. */
     void countAvoided(LongConsumer listener) {
         onLoaded.add(loaded -> {
-            DelayOffsets begun = context.delivery.begun();
+            DelayOffsets begun = delivery.begun();
             listener.accept(loaded == null || role.isActing() ? 0 : (begun == null ? taken : begun).leadOver(loaded));
         });
     }
 
     /** Makes the reports that are due. */
     void report() {
-        DelayOffsets loaded = context.delivery.loaded();
-        if (!onLoaded.isEmpty() && (loaded != null || context.nanos() - startedNanos >= START_NANOS)) {
+        DelayOffsets loaded = delivery.loaded();
+        if (!onLoaded.isEmpty() && (loaded != null || environment.nanos() - startedNanos >= START_NANOS)) {
             onLoaded.forEach(report -> report.accept(loaded));
             onLoaded.clear();
         }
@@ -119,7 +126,7 @@ final class MasterDelays {
 
     /** An acting master delivers to other brokers, whose logs no checkpoint covers, so it only passes on what it took. */
     private DelayOffsets delaysToPublish() {
-        DelayOffsets current = role.isActing() ? DelayOffsets.NONE : context.delivery.offsets();
+        DelayOffsets current = role.isActing() ? DelayOffsets.NONE : delivery.offsets();
         own = own.max(current);
         return own.max(taken);
     }

@@ -1,8 +1,8 @@
-package io.tidemark.broker.sync;
+package io.tidemark.broker.sync.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.sync.master.ClaimAcquirer;
+import io.tidemark.broker.sync.RulesFixture;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Tidemark;
@@ -33,7 +33,8 @@ class ClaimAcquirerTest extends RulesFixture {
             boolean acting, long idleMillis, long watchedMillis, boolean silent, boolean takes) throws IOException {
         connection.claim(0, 0, "other:10911", 1, false);
         tidemark.idleMillis = idleMillis;
-        ClaimAcquirer claimant = new ClaimAcquirer(context, acting ? Role.ACTING_MASTER : Role.master(0));
+        ClaimAcquirer claimant =
+                new ClaimAcquirer(context.store, context.environment, acting ? Role.ACTING_MASTER : Role.master(0));
         assertThat(claimant.seemsSilent(attempt(claimant))).isEqualTo(silent);
         assertThat(claimant.awaitsSilentHolder()).isEqualTo(!acting);
 
@@ -47,7 +48,7 @@ class ClaimAcquirerTest extends RulesFixture {
     void aHolderThatWritesForLongKeepsItsClaimForGood(long writesAfterMillis, boolean takes) throws IOException {
         connection.claim(0, 0, "other:10911", 1, false);
         tidemark.idleMillis = 60_000;
-        ClaimAcquirer claimant = new ClaimAcquirer(context, Role.master(0));
+        ClaimAcquirer claimant = new ClaimAcquirer(context.store, context.environment, Role.master(0));
         long token = attempt(claimant).token;
         pass(writesAfterMillis);
         connection.write(new Write(token, 1, 0, 0, 0, 0, "", List.of()));

@@ -3,8 +3,10 @@ package io.tidemark.broker.sync.master;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.report.Notice;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.report.Notices;
+import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.ServedOffsets;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
@@ -17,10 +19,12 @@ import org.jspecify.annotations.Nullable;
  * master whose claim it waits for. Reports if consumers were served before that. Belongs to the thread {@code tidemark-sync}, except
  * for the accessors of the volatile fields.
  */
-final class HeadStart {
-    private final Context context;
+final class Preloader {
+    private final OwnStore store;
+    private final Notices notices;
+    private final PluginLog logger;
     private final ServedOffsets served;
-    private final MasterDelays delays;
+    private final MasterProgress delays;
 
     private volatile @Nullable Standby standby;
 
@@ -37,12 +41,16 @@ final class HeadStart {
     /** The claim of the state that the table has taken. */
     private volatile @Nullable Claim taken;
 
-    HeadStart(
-            Context context,
+    Preloader(
+            OwnStore store,
+            Notices notices,
+            PluginLog logger,
             ServedOffsets served,
-            MasterDelays delays,
+            MasterProgress delays,
             @Nullable Standby standby) {
-        this.context = context;
+        this.store = store;
+        this.notices = notices;
+        this.logger = logger;
         this.served = served;
         this.delays = delays;
         this.standby = standby;
@@ -57,8 +65,9 @@ final class HeadStart {
     /** Reports that requests no longer wait. */
     void timedOut(String cause) {
         if (!complete) {
-            context.logger.warn("offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving "
-                    + (taken != null ? "an earlier state of them" : "the broker's own offsets") + " meanwhile. " + cause);
+            logger.warn("offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving "
+                    + (taken != null ? "an earlier state of them" : "the broker's own offsets") + " meanwhile. "
+                    + cause);
         }
     }
 
@@ -116,16 +125,16 @@ final class HeadStart {
 
     /** Returns whether the broker has all that the state depends on. */
     private boolean take(Origin origin, StoredState state, String source) {
-        Evidence evidence = context.evidence(state.claim, origin.state, origin.cut);
+        Evidence evidence = store.evidence(state.claim, origin.state, origin.logEnd);
         if (!mayTake(evidence) || evidence.isOfOtherCluster()) {
             return false;
         }
         origin.beforeChange.run();
         delays.preload(evidence);
-        int positions = new Preload(context, origin, served, evidence).run(state);
+        int positions = new Preload(store, origin, served, evidence).run(state);
         taken = state.claim;
         reportIfLate(positions);
-        context.logger.info(
+        logger.info(
                 "preloaded source=" + source + " revision=" + state.revision + " taken=" + positions + " " + evidence);
         return true;
     }
@@ -140,14 +149,14 @@ final class HeadStart {
     /** Reports that RocketMQ has replaced the table, so that no merge can show what its consumers have missed. */
     void tableReplaced() {
         if (servedEarly && !merged && !complete) {
-            context.notices.raise(Notice.LATE_LOAD, "address=" + context.broker.address());
+            notices.raise(Notice.LATE_LOAD, "address=" + store.broker.address());
         }
     }
 
     private void reportIfLate(int outdated) {
         if (servedEarly && !merged && outdated > 0) {
             late = true;
-            context.notices.raise(Notice.LATE_LOAD, "positions=" + outdated + " address=" + context.broker.address());
+            notices.raise(Notice.LATE_LOAD, "positions=" + outdated + " address=" + store.broker.address());
         }
     }
 }

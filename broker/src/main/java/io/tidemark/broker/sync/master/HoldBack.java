@@ -1,8 +1,11 @@
-package io.tidemark.broker.sync.publish;
+package io.tidemark.broker.sync.master;
 
+import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.Commits;
-import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Control;
+import io.tidemark.broker.sync.term.OwnStore;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -41,7 +44,10 @@ final class HoldBack {
         STALLED
     }
 
-    private final Context context;
+    private final OwnStore store;
+    private final Control control;
+    private final Notices notices;
+    private final Environment environment;
     private long safePosition;
 
     /** The highest position that was found to be on disk. */
@@ -68,9 +74,12 @@ final class HoldBack {
     /** Until when offsets wait, so that they share the next flush. */
     private long pausedNanos;
 
-    HoldBack(Context context) {
-        this.context = context;
-        this.pausedNanos = context.nanos();
+    HoldBack(OwnStore store, Control control, Notices notices, Environment environment) {
+        this.store = store;
+        this.control = control;
+        this.notices = notices;
+        this.environment = environment;
+        this.pausedNanos = environment.nanos();
     }
 
     /**
@@ -78,7 +87,7 @@ final class HoldBack {
      * sent, and would delay a synchronous commit.
      */
     boolean isPaused() {
-        return context.nanos() - pausedNanos < 0;
+        return environment.nanos() - pausedNanos < 0;
     }
 
     /**
@@ -86,7 +95,7 @@ final class HoldBack {
      * checkpoint is published that the disk lacks.
      */
     void commitWaits() {
-        savesWithCommits = context.store.saves() + SAVES_PER_COMMIT;
+        savesWithCommits = store.record.saves() + SAVES_PER_COMMIT;
     }
 
     /** Returns the highest position that was found to be safe. */
@@ -100,7 +109,7 @@ final class HoldBack {
 
     /** May flush the log, so it can block on the disk. */
     boolean isSafe(long position) {
-        long replicated = context.log.replicatedEnd();
+        long replicated = store.log.replicatedEnd();
         followReplica(position, replicated);
         // The flush comes first, so that it runs while the replica receives.
         boolean isLocallySafe = isLocallySafe(position);
@@ -113,35 +122,35 @@ final class HoldBack {
 
     private boolean isLocallySafe(long position) {
         if (replicaStandsIn()) {
-            return context.log.end() >= position;
+            return store.log.end() >= position;
         }
         if (position > flushedPosition) {
-            if (!context.control.isFlushed(position)) {
+            if (!control.isFlushed(position)) {
                 return false;
             }
             flushedPosition = position;
-            pausedNanos = context.nanos() + TimeUnit.MILLISECONDS.toNanos(context.control.flushIntervalMillis());
+            pausedNanos = environment.nanos() + TimeUnit.MILLISECONDS.toNanos(control.flushIntervalMillis());
         }
         return true;
     }
 
     private boolean replicaStandsIn() {
-        return replica != Replica.STALLED && context.store.saves() >= savesWithCommits && context.log.hasSuccessor();
+        return replica != Replica.STALLED && store.record.saves() >= savesWithCommits && store.log.hasSuccessor();
     }
 
     private void followReplica(long position, long replicated) {
-        if (replicated >= position || !context.log.hasReplica()) {
+        if (replicated >= position || !store.log.hasReplica()) {
             replica = Replica.CURRENT;
             return;
         }
-        long now = context.nanos();
+        long now = environment.nanos();
         // A pause of this broker, or an outage of Tidemark, says nothing about the replica.
         currentNanos = now - checkedNanos >= PAUSE_NANOS ? now : currentNanos;
         checkedNanos = now;
         boolean hasProbe = replicated >= probePosition;
         // With a transient store pool, the position may not have left this broker yet.
         boolean keepsUp = replica == Replica.CURRENT
-                || replicated >= context.log.end()
+                || replicated >= store.log.end()
                 || (hasProbe && now - probeNanos <= RECOVERED_NANOS);
         if (keepsUp || hasProbe) {
             probePosition = position;
@@ -150,12 +159,12 @@ final class HoldBack {
         if (keepsUp) {
             replica = Replica.AWAITED;
             currentNanos = now;
-            context.control.replicate();
+            control.replicate();
         } else if (now - currentNanos >= REPLICA_WAIT_NANOS) {
             replica = Replica.STALLED;
         }
         if (now - currentNanos >= NOTICE_NANOS) {
-            context.notices.raise(Notice.STALLED_SLAVE, "behindBytes=" + (context.log.writtenEnd() - replicated));
+            notices.raise(Notice.STALLED_SLAVE, "behindBytes=" + (store.log.writtenEnd() - replicated));
         }
     }
 }

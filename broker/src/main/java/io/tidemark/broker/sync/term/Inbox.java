@@ -1,0 +1,53 @@
+package io.tidemark.broker.sync.term;
+
+import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.table.AdminChanges;
+import io.tidemark.broker.sync.table.Commits;
+import io.tidemark.broker.sync.table.ResetsInFlight;
+import io.tidemark.broker.sync.table.RetainedRows;
+import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.wire.Row;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** What the broker's request threads hand to the plug-in's thread. Thread-safe. */
+public final class Inbox {
+    public final Commits commits = new Commits();
+    public final AdminChanges adminChanges;
+    public final ResetsInFlight resetsInFlight;
+    public final RetainedRows retained = new RetainedRows();
+
+    /** The topics that were deleted since Tidemark's changes were last read. A reset among those would skip a new topic's messages. */
+    public final Set<String> deletedTopics = ConcurrentHashMap.newKeySet();
+
+    private final Control control;
+
+    Inbox(Control control, Environment environment, PluginLog logger) {
+        this.control = control;
+        this.adminChanges = new AdminChanges(logger, environment::nanos);
+        this.resetsInFlight = new ResetsInFlight(environment::nanos);
+    }
+
+    /** Whether the broker may follow a change that was made in Tidemark. */
+    public boolean followsChanges(String row) {
+        return control.changesOffsets() && !deletedTopics.contains(RowNames.topic(row));
+    }
+
+    /** Drops the changes of admin tools that these changes made in Tidemark overrule. */
+    public void overruleAdmins(Collection<Row> changes) {
+        if (!control.changesOffsets()) {
+            return;
+        }
+        changes.forEach(resetsInFlight::overrule);
+        Map<String, Row> resets = new HashMap<>();
+        changes.stream().filter(Rows::isReset).forEach(change -> resets.put(change.key(), change));
+        if (!resets.isEmpty()) {
+            adminChanges.overrule(resets);
+        }
+    }
+}
