@@ -33,8 +33,11 @@ final class Ancestry {
     /** Whether a slave without copies has brought the table from another era or fork. */
     boolean adopted;
 
-    /** The positions that a slave without copies has seen move under a master since the table last changed. */
-    final Map<Position, Move> witnessed = new HashMap<>();
+    /**
+     * By position, the last commit that is later than this table by cause and effect. A consumer made it at a master while this table's
+     * broker ran as a slave in contact with Tidemark, and it passed all earlier offsets.
+     */
+    final Map<Position, Move> laterCommits = new HashMap<>();
 
     void written(Duty by, long millis) {
         writer = by;
@@ -49,7 +52,7 @@ final class Ancestry {
         copy.writer = writer;
         copy.writtenMillis = writtenMillis;
         copy.adopted = adopted;
-        copy.witnessed.putAll(witnessed);
+        copy.laterCommits.putAll(laterCommits);
         return copy;
     }
 }

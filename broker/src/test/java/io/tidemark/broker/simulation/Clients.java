@@ -250,7 +250,7 @@ final class Clients {
                 }
             }
         }
-        // A topic's deletion renews the stamps of all rows.
+        // The manual's limit: a topic's deletion counts as a reset of all rows, also of other topics.
         int deletion = Collections.max(broker.tables.twin(Position.ALL.get(0)).resets());
         Position.GROUPS.stream()
                 .map(Position::ofRetries)

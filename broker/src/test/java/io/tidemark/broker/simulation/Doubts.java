@@ -8,9 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Derives from the events whether anything orders a broker's copy of a row and Tidemark's. */
 final class Doubts {
-    /** A lineage has six branches, and each master adds up to two. */
-    private static final int MASTERS_IN_LINEAGE = 2;
-
     /** The ids of the resets at brokers that must have reached Tidemark. */
     final Set<Integer> storedResets = new HashSet<>();
     /** The logical time at which a master last could keep its own offset of a position in doubt, which then counts as a reset. */
@@ -35,13 +32,13 @@ final class Doubts {
         if (broker.duty.doubtsSlaves && protection.stored(position).kind() == Move.Kind.COMMIT_ON_SLAVE) {
             return Exemption.LOG_LACKS_CHECKPOINT;
         }
-        for (Position queue : position.sharingStamp()) {
+        for (Position queue : position.ofSameRow()) {
             Move own = broker.tables.twin(queue);
-            Move witnessed = ancestry.witnessed.get(queue);
+            Move later = ancestry.laterCommits.get(queue);
             if (position.isOwn() || (own.id() > broker.duty.id && !broker.isSlave() && protection.hasLoaded(broker))) {
                 continue;
             }
-            if (witnessed == null
+            if (later == null
                     && (ancestry.adopted
                             || (ancestry.mergedAt < 0
                                     && own.offset() != null
@@ -49,15 +46,15 @@ final class Doubts {
                 return Exemption.FORKED_TABLE;
             }
 
-            if (Math.max(ancestry.mergedAt, witnessed == null ? 0 : witnessed.id())
+            if (Math.max(ancestry.mergedAt, later == null ? 0 : later.id())
                     < contestedAt.getOrDefault(queue, 0)) {
                 return Exemption.FORKED_TABLE;
             }
-            if (witnessed == null && !storedResets.containsAll(own.resets())) {
+            if (later == null && !storedResets.containsAll(own.resets())) {
                 return Exemption.UNSENT_RESET;
             }
             if (!precedes(broker)
-                    && !(witnessed == null ? own : witnessed)
+                    && !(later == null ? own : later)
                             .resets()
                             .containsAll(protection.stored(queue).resets())) {
                 return Exemption.CONCURRENT_RESET;
@@ -76,7 +73,6 @@ final class Doubts {
         return !table.adopted
                 && (writer == null
                         || (writer.publishedMillis >= table.writtenMillis + Protection.MARK_MILLIS
-                                && masters - writer.rank <= MASTERS_IN_LINEAGE
                                 && table.mergedAt >= forkedAt));
     }
 

@@ -79,7 +79,7 @@ final class Duty {
     /** See {@link Doubts#hasForked}; for a master, at any time before its merge. */
     boolean forked;
 
-    /** Whether a master cannot prove a slave's commits, because the tail of its log may be from an unmerged run. */
+    /** Whether a master cannot prove a slave's commits, because of {@link Store#ranWithoutTidemark}. */
     boolean doubtsSlaves;
 
     /** The loss of protection that a notice must report, and when it happened. */

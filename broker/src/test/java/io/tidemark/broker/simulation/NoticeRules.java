@@ -26,8 +26,6 @@ final class NoticeRules {
         if (!hasCause(broker, kind)) {
             world.fail(new Violation(
                     Violation.Kind.FALSE_NOTICE, broker.host.name + " raises " + kind + " without a cause"));
-        } else if (kind.equals("dropped-changes") || kind.equals("diverged")) {
-            world.oracle.resets.doubtAll();
         }
     }
 
@@ -63,7 +61,7 @@ final class NoticeRules {
         return broker.tables.twin.values().stream().anyMatch(move -> move.kind() == Move.Kind.COMMIT_ON_SLAVE);
     }
 
-    /** A slave can have other messages than its master after an unmerged run, or after a topic's deletion. */
+    /** A slave can have other messages than its master after that master's run without Tidemark, or after a topic's deletion. */
     private boolean mayDeclineSlaveCommit(SimulatedBroker broker) {
         return (broker.duty.doubtsSlaves || broker.store.deletesTopicFrom(0))
                 && Position.ALL.stream()

@@ -3,8 +3,6 @@ package io.tidemark.broker.simulation;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -15,7 +13,7 @@ record Position(String topic, String group, int queueId) {
     /** A group that starts at the beginning of a queue for which it has no offset. */
     static final String FROM_FIRST = "first";
     /** A group that starts at the end. */
-    static final String FROM_LAST = "last";
+    static final String FROM_LAST = "latest";
     /** A group that uses POP, and starts at the beginning. */
     static final String POP = "pop";
 
@@ -27,13 +25,10 @@ record Position(String topic, String group, int queueId) {
     /** Stands for the cursor of the one service, which reads the same queue. */
     static final Position RETRIES = new Position(DelayLevels.TOPIC, "service", 0);
 
-    /** The positions of all groups. Two of their rows share a reset stamp. */
+    /** The positions of all groups. */
     static final List<Position> ALL = GROUPS.stream()
             .flatMap(group -> Stream.concat(ofGroup(group).stream(), Stream.of(ofRetries(group))))
             .toList();
-
-    private static final Map<Integer, List<Position>> BY_STAMP =
-            ALL.stream().collect(Collectors.groupingBy(Position::bucket));
 
     static Position of(String row, int queueId) {
         return new Position(RowNames.topic(row), RowNames.group(row), queueId);
@@ -51,18 +46,14 @@ record Position(String topic, String group, int queueId) {
         return new Position("%RETRY%" + group, group, 0);
     }
 
-    /** Returns the positions whose rows have the same reset stamp as this one's, by the hash of the stored format. */
-    List<Position> sharingStamp() {
-        return BY_STAMP.getOrDefault(bucket(), List.of());
+    /** Returns the positions of this one's row, which a reset or delete treats as a whole. */
+    List<Position> ofSameRow() {
+        return topic.equals(TOPIC) ? ofGroup(group) : List.of(this);
     }
 
     /** Whether this stands for the broker's own progress. */
     boolean isOwn() {
         return topic.equals(DelayLevels.TOPIC);
-    }
-
-    private int bucket() {
-        return (row().hashCode() * 0x9e3779b9) >>> 27;
     }
 
     String row() {

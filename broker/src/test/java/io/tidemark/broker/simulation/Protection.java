@@ -224,8 +224,8 @@ final class Protection {
         duty.precedes = doubts.precedes(broker.tables.ancestry);
         if (!broker.isSlave()) {
             duty.rank = ++doubts.masters;
-            duty.doubtsSlaves = broker.store.ranUnmerged;
-            broker.store.ranUnmerged = true;
+            duty.doubtsSlaves = broker.store.ranWithoutTidemark;
+            broker.store.ranWithoutTidemark = true;
             broker.tables.ancestry.written(duty, world.millis);
         }
         if (wasSlave) {
@@ -289,7 +289,7 @@ final class Protection {
             ancestry.mergedAt = -1;
         }
         if (broker.isSlave() || move.rewinds()) {
-            ancestry.witnessed.remove(position);
+            ancestry.laterCommits.remove(position);
         }
         duty.unsent.add(new Duty.Unsent(position, move, world.millis));
     }
@@ -447,13 +447,13 @@ final class Protection {
         if (!duty.merged) {
             world.trace(() -> "oracle: " + master.host.name + " must have merged; obstacle=" + duty.obstacle);
             duty.merged = true;
-            master.store.ranUnmerged = false;
+            master.store.ranWithoutTidemark = false;
             mergedRank = duty.rank;
             published = true;
             mayLackClaim = false;
             master.tables.ancestry.era = era;
             master.tables.ancestry.adopted = false;
-            master.tables.ancestry.witnessed.clear();
+            master.tables.ancestry.laterCommits.clear();
             master.tables.ancestry.mergedAt = world.newId();
             master.tables.ancestry.relatedAt = master.tables.ancestry.mergedAt;
             olderReleaseUntil = Math.min(olderReleaseUntil, world.newId());

@@ -91,11 +91,11 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.environment = new SimulatedEnvironment(world, host);
         this.hasReleasedJar = host.jar == Host.Jar.RELEASED;
         this.ranWithoutPlugin = !store.recordFollowsLastStart;
-        store.ranUnmerged |= ranWithoutPlugin;
         Mode mode = observes ? Mode.OBSERVE : world.setup.strict() ? Mode.STRICT : Mode.FULL;
         this.plugin = host.jar != Host.Jar.CURRENT && !observes
                 ? null
                 : new Replicator(this, this::connect, ATTACH_TIMEOUT_MILLIS, mode, environment, environment);
+        store.ranWithoutTidemark |= plugin == null;
         tables.ancestry.era = plugin == null || store.replaced ? Ancestry.FOREIGN : tables.ancestry.era;
         store.recordFollowsLastStart = hasReleasedJar && !ranWithoutPlugin;
         store.record = hasReleasedJar ? ReleasedPlugin.RECORD : store.record;

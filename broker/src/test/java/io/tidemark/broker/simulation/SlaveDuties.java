@@ -54,7 +54,7 @@ final class SlaveDuties {
             Ancestry ancestry = slave.tables.ancestry;
             if (duty.obstacle != null) {
                 ancestry.adopted = true;
-                ancestry.witnessed.clear();
+                ancestry.laterCommits.clear();
             }
             ancestry.era = protection.era;
             ancestry.relatedAt = Math.max(1, protection.declinedAt);
@@ -65,7 +65,7 @@ final class SlaveDuties {
             duty.followedMillis = world.millis;
             protection.stored.forEach((position, move) -> {
                 if (move.id() > duty.followsFrom && advances.contains(move.id())) {
-                    ancestry.witnessed.put(position, move);
+                    ancestry.laterCommits.put(position, move);
                 }
             });
         }

@@ -43,8 +43,12 @@ final class Store {
 
     String record = "";
     boolean recordFollowsLastStart = true;
-    /** Whether a broker may have been master on this store since the last merge, as far as the next one can tell. */
-    boolean ranUnmerged;
+
+    /**
+     * Whether the store has had a master that had no time or no way to write to Tidemark, or any broker without the current jar, since
+     * its last master that had. The log may then end with other messages than a slave's, and Tidemark cannot know.
+     */
+    boolean ranWithoutTidemark;
 
     Store copy() {
         Store copy = new Store();
@@ -59,7 +63,7 @@ final class Store {
         copy.standbyFile.set(standbyFile.read());
         copy.record = record;
         copy.recordFollowsLastStart = recordFollowsLastStart;
-        copy.ranUnmerged = ranUnmerged;
+        copy.ranWithoutTidemark = ranWithoutTidemark;
         return copy;
     }
 
