@@ -9,10 +9,12 @@ final class Finale {
 
     private final Simulation simulation;
     private final World world;
+    private final Protection protection;
 
     Finale(Simulation simulation) {
         this.simulation = simulation;
         this.world = simulation.world;
+        this.protection = world.oracle.protection;
     }
 
     /** @param failure its bits select a crash or a power cut, a restart or a promotion, and the slave */
@@ -66,7 +68,7 @@ final class Finale {
         if (upgrades) {
             world.tidemark.upgrade();
         }
-        if (upgrades || world.oracle.protection.clashes()) {
+        if (upgrades || protection.clashes()) {
             play(Event.Kind.FORGET_BROKER.with(0));
         }
         for (Host host : world.replicaSet()) {
@@ -84,7 +86,41 @@ final class Finale {
         do {
             world.pass(500);
             waitedMillis += 500;
-        } while (waitedMillis < RECOVERY_MILLIS_MAX && !world.oracle.protection.isSettled());
+        } while (waitedMillis < RECOVERY_MILLIS_MAX && !isSettled());
+    }
+
+    /** Whether every running broker is in step with Tidemark, and has saved a table of the current era, with all resets. */
+    private boolean isSettled() {
+        return protection.isPublished() && world.brokers().stream().allMatch(this::isSettled);
+    }
+
+    private boolean isSettled(SimulatedBroker broker) {
+        Duty duty = broker.duty;
+        boolean inStep = broker.isSlave()
+                ? world.setup.copies() || duty.followedMillis == world.millis
+                : duty.inStepMillis == world.millis && duty.unsent.isEmpty();
+        Tables file = broker.store.file;
+        if (!inStep
+                || !protection.isInContact(broker)
+                || broker.tables.ancestry.era != protection.era
+                || file == null
+                || ((world.setup.copies() || !broker.isSlave())
+                        && (file.ancestry.mergedAt
+                                        < protection.doubts.contestedAt.values().stream().reduce(0, Math::max)
+                                || file.ancestry.adopted))
+                || file.ancestry.era != protection.era
+                || (!broker.isSlave() && file.ancestry.mergedAt < duty.id)
+                || file.ancestry.relatedAt < protection.declinedAt) {
+            return false;
+        }
+        if (world.setup.copies() && Position.ALL.stream().anyMatch(position -> protection.doubts.of(broker, position) != null)) {
+            return false;
+        }
+        return (broker.isSlave() && !world.setup.copies())
+                || protection.stored.entrySet().stream()
+                        .allMatch(move -> file.twin(move.getKey())
+                                .resets()
+                                .equals(move.getValue().resets()));
     }
 
     private void consumeAll() {

@@ -34,6 +34,7 @@ final class Protection {
         }
     }
 
+    final Checkpoints checkpoints;
     final Doubts doubts;
     final SlaveDuties slaves;
 
@@ -42,9 +43,6 @@ final class Protection {
     /** The move that Tidemark must have of each position, unless it has a later one. */
     final Map<Position, Move> stored = new HashMap<>();
 
-    /** For each store whose broker may have written last, the longest log that its checkpoint can name. */
-    private final Map<Store, Message> checkpoints = new HashMap<>();
-
     /** For each address that may hold the claim, when its broker last could write. */
     private final Map<Holder, Long> holders = new HashMap<>();
 
@@ -52,12 +50,6 @@ final class Protection {
 
     /** Whether a master has published its whole table in this era. */
     private boolean published;
-
-    /** Whether Tidemark's checkpoint must name at least one message. */
-    private boolean checkpointHasMessage;
-
-    /** When a master last could publish a checkpoint without any message. */
-    private long emptyLogMillis;
 
     /** When a master last could take the claim. */
     long claimedMillis;
@@ -77,53 +69,18 @@ final class Protection {
 
     Protection(World world) {
         this.world = world;
+        this.checkpoints = new Checkpoints(world);
         this.doubts = new Doubts(world, this);
         this.slaves = new SlaveDuties(world, this);
     }
 
     /** Whether a log must have Tidemark's checkpoint. */
     boolean isProvenBy(Store store) {
-        return published
-                && checkpointHasMessage
-                && checkpoints.values().stream().allMatch(store::has);
+        return published && checkpoints.hasMessage() && checkpoints.areIn(store);
     }
 
     boolean isPublished() {
         return published;
-    }
-
-    /** Whether every running broker is in step with Tidemark, and has saved a table of the current era, with all resets. */
-    boolean isSettled() {
-        return published && world.brokers().stream().allMatch(this::isSettled);
-    }
-
-    private boolean isSettled(SimulatedBroker broker) {
-        Duty duty = broker.duty;
-        boolean inStep = broker.isSlave()
-                ? world.setup.copies() || duty.followedMillis == world.millis
-                : duty.inStepMillis == world.millis && duty.unsent.isEmpty();
-        Tables file = broker.store.file;
-        if (!inStep
-                || !isInContact(broker)
-                || broker.tables.ancestry.era != era
-                || file == null
-                || ((world.setup.copies() || !broker.isSlave())
-                        && (file.ancestry.mergedAt
-                                        < doubts.contestedAt.values().stream().reduce(0, Math::max)
-                                || file.ancestry.adopted))
-                || file.ancestry.era != era
-                || (!broker.isSlave() && file.ancestry.mergedAt < duty.id)
-                || file.ancestry.relatedAt < declinedAt) {
-            return false;
-        }
-        if (world.setup.copies() && Position.ALL.stream().anyMatch(position -> doubts.of(broker, position) != null)) {
-            return false;
-        }
-        return (broker.isSlave() && !world.setup.copies())
-                || stored.entrySet().stream()
-                        .allMatch(move -> file.twin(move.getKey())
-                                .resets()
-                                .equals(move.getValue().resets()));
     }
 
     boolean clashes() {
@@ -263,10 +220,10 @@ final class Protection {
                 || (!published && era > 1)) {
             return Exemption.UNRELATED_TABLE;
         }
-        if (!checkpoints.values().stream().allMatch(broker.store::has)) {
+        if (!checkpoints.areIn(broker.store)) {
             return Exemption.LOG_LACKS_CHECKPOINT;
         }
-        if (!checkpointHasMessage && (broker.isSlave() ? broker.store.readable : broker.takeCut()) > 0) {
+        if (!checkpoints.hasMessage() && (broker.isSlave() ? broker.store.readable : broker.takeCut()) > 0) {
             return Exemption.EMPTY_CHECKPOINT;
         }
         boolean isEmpty = broker.startedEmpty
@@ -299,7 +256,7 @@ final class Protection {
         if (!world.oracle.resets.mayOverrule(position, move)) {
             stored.merge(position, move, Move::later);
             doubts.storedResets.addAll(move.resets());
-            checkpointHasMessage |= move.passed() != null;
+            checkpoints.stored(move);
             world.oracle.resets.stored(position, move);
         }
     }
@@ -345,24 +302,7 @@ final class Protection {
                     duty.obstacle != null || duty.forked || handicap(broker) != null ? world.newId() : doubts.forkedAt;
         }
         holders.put(Holder.of(broker), world.millis);
-        mayCheckpoint(broker);
-    }
-
-    private void mayCheckpoint(SimulatedBroker master) {
-        int length = master.store.readable;
-        if (world.replicas.keepUpWith(master) && world.millis - master.duty.steadyMillis > SEND_MILLIS) {
-            length = (int) world.replicas.replicatedEnd(master);
-        }
-        Message last = master.store.lastOf(length);
-        if (last == null) {
-            checkpointHasMessage = false;
-            emptyLogMillis = world.millis;
-        } else {
-            checkpoints.merge(
-                    master.store,
-                    last,
-                    (old, next) -> master.store.has(old) && old.index() < next.index() ? next : old);
-        }
+        checkpoints.mayPublish(broker);
     }
 
     /** Gives up the stored moves that a new master may decline and overwrite. */
@@ -396,7 +336,7 @@ final class Protection {
     void hasRun(SimulatedBroker broker) {
         Duty duty = broker.duty;
         if (!broker.isSlave() && Objects.equals(holders.get(Holder.of(broker)), world.millis)) {
-            mayCheckpoint(broker);
+            checkpoints.mayPublish(broker);
         }
         if (broker.paused || (broker.isSlave() ? world.replicas.hasMaster() : !world.replicas.keepUpWith(broker))) {
             duty.steadyMillis = world.millis;
@@ -459,12 +399,11 @@ final class Protection {
             olderReleaseUntil = Math.min(olderReleaseUntil, world.newId());
             stored.forEach((position, move) -> duty.known.merge(position, move, Move::later));
             holders.keySet().retainAll(Set.of(Holder.of(master)));
-            checkpoints.clear();
-            mayCheckpoint(master);
+            checkpoints.merged(master);
         }
         duty.inStepMillis = world.millis;
         duty.publishedMillis = sentMillis;
-        checkpointHasMessage |= emptyLogMillis + MARK_MILLIS <= sentMillis;
+        checkpoints.published(sentMillis);
         while (!duty.unsent.isEmpty() && duty.unsent.get(0).millis() <= sentMillis) {
             Duty.Unsent sent = duty.unsent.remove(0);
             store(sent.position(), sent.move());
@@ -494,23 +433,6 @@ final class Protection {
         duty.mayHaveWritten = false;
         duty.delay = delay;
         duty.claimMillis = Math.max(duty.claimMillis, world.millis + withinMillis);
-    }
-
-    /** Records that a broker has ended. In full mode, it has published no checkpoint that its own disk lacks, unless a slave stood in. */
-    void ended(SimulatedBroker broker) {
-        SavedStandby.ended(broker);
-        Message checkpoint = checkpoints.get(broker.store);
-        if (broker.duty.merged && !broker.observes && !world.setup.electsSlaves() && !broker.store.has(checkpoint)) {
-            checkpoints.compute(broker.store, (store, lost) -> store.last());
-        }
-    }
-
-    /** An admin's change that is written ahead of a topic's deletion can have no checkpoint. */
-    void deletingTopic(SimulatedBroker master) {
-        if (master.duty.unsent.stream().anyMatch(unsent -> unsent.move().rewinds())) {
-            checkpointHasMessage = false;
-            emptyLogMillis = world.millis;
-        }
     }
 
     void backedUp() {

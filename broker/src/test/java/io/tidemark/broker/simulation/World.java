@@ -117,7 +117,8 @@ final class World {
         if (broker != null) {
             host.broker = null;
             host.store.truncate(surviving);
-            oracle.protection.ended(broker);
+            SavedStandby.ended(broker);
+            oracle.protection.checkpoints.ended(broker);
         }
     }
 
