@@ -126,6 +126,6 @@ record Event(Kind kind, Target target, int group, int amount) {
 
     @Override
     public String toString() {
-        return kind + " target=" + target + " group=" + Position.GROUPS.get(group) + " amount=" + amount;
+        return ScriptText.format(this);
     }
 }

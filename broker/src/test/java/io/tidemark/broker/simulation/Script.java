@@ -206,27 +206,15 @@ record Script(Setup setup, List<Event> events) {
         return violation(new Simulation(setup, null)).map(violation -> violation.kind);
     }
 
-    /** Returns a part of this failing script that fails in the same way, and from which no single event can be removed. */
-    Script minimize() {
+    /** Returns a minimizer that keeps the kind of this script's failure. */
+    Minimizer minimizer() {
         Optional<Violation.Kind> failure = failure();
-        List<Event> kept = events;
-        for (boolean shrunk = true; shrunk; ) {
-            shrunk = false;
-            for (int at = kept.size() - 1; at >= 0; at--) {
-                List<Event> fewer = new ArrayList<>(kept);
-                fewer.remove(at);
-                if (new Script(setup, fewer).failure().equals(failure)) {
-                    kept = fewer;
-                    shrunk = true;
-                }
-            }
-        }
-        return new Script(setup, kept);
+        return new Minimizer(this, smaller -> smaller.failure().equals(failure));
     }
 
     /** Returns the setup, the events with the plug-in's log, and the violation. */
     String describe() {
-        List<String> trace = new ArrayList<>(List.of(setup.toString()));
+        List<String> trace = new ArrayList<>(List.of(ScriptText.format(setup)));
         violation(new Simulation(setup, trace)).map(Violation::getMessage).ifPresent(trace::add);
         return String.join("\n", trace);
     }

@@ -61,16 +61,14 @@ final class SeedRun {
         return seeds < 100 || coverage.protectedPercent() >= PROTECTED_PERCENT_MIN;
     }
 
-    /** Returns a minimal trace of the first failure of each kind. */
+    /** Returns the first failure of each kind as a minimal script, with its trace. */
     String examples() {
-        return failures.values().stream()
-                .map(failed -> "-Dtidemark.test.seed=%d fails with these events:%n%s%n%n"
-                        .formatted(
-                                failed.get(0),
-                                Script.of(failed.get(0), Setup.Bug.NONE)
-                                        .minimize()
-                                        .describe()))
-                .collect(Collectors.joining());
+        return failures.values().stream().map(failed -> example(failed.get(0))).collect(Collectors.joining());
+    }
+
+    private static String example(long seed) {
+        Script script = Script.of(seed, Setup.Bug.NONE).minimizer().simplify();
+        return ScriptText.format("-Dtidemark.test.seed=" + seed, script) + "\n" + script.describe() + "\n\n";
     }
 
     @Override

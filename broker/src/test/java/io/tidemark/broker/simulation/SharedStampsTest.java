@@ -39,7 +39,9 @@ class SharedStampsTest {
     void anUnsentResetOfARowWithTheSameStampCostsTheProtection() {
         assertThatThrownBy(() -> failOverAfterResetOf(otherRow(true)))
                 .isInstanceOfSatisfying(
-                        Violation.class, violation -> assertThat(violation.kind).isIn(Violation.Kind.UNPROTECTED, Violation.Kind.FALSE_NOTICE));
+                        Violation.class,
+                        violation -> assertThat(violation.kind)
+                                .isIn(Violation.Kind.UNPROTECTED, Violation.Kind.FALSE_NOTICE));
     }
 
     private static String otherRow(boolean sharesStamp) {
