@@ -236,6 +236,7 @@ final class Clients {
     /** Deletes the topic and creates it again. An old stock broker keeps its offsets. */
     void recreateTopic(SimulatedBroker broker) {
         world.oracle.protection.checkpoints.deletingTopic(broker);
+        broker.duty.topicDeletedMillis = world.millis;
         world.append(broker.store, Position.TOPIC, Message.TOPIC_DELETED);
         List<String> rows = Position.GROUPS.stream()
                 .map(group -> RowNames.of(Position.TOPIC, group))

@@ -73,6 +73,9 @@ final class Duty {
 
     long followedMillis;
 
+    /** When a master last deleted the topic, or -1. */
+    long topicDeletedMillis = -1;
+
     /** When a slave last received a message. */
     long receivedMillis;
 

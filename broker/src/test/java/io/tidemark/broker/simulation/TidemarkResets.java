@@ -103,6 +103,8 @@ final class TidemarkResets {
                     : Math.min(reset.lowest, broker.store.queue(reset.position).size());
             reset.lowered |= !broker.isSlave() && reset.lowest < reset.move.offsetOrZero();
             reset.inDoubt |= !broker.isSlave() && (unproven || world.oracle.protection.handicap(broker) != null);
+            // Until Tidemark has a topic's deletion, the operator resets an offset of the deleted topic.
+            reset.inDoubt |= duty.topicDeletedMillis > duty.publishedMillis;
             // As on stock, a deleted row can come back with a failover.
             reset.inDoubt |= reset.move.offset() == null && !broker.isSlave() && !reset.master.equals(broker.host);
         }
