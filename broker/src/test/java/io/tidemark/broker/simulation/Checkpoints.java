@@ -7,8 +7,8 @@ import java.util.Map;
 final class Checkpoints {
     private final World world;
 
-    /** For each store whose broker may have written last, the longest log that its checkpoint can name. */
-    private final Map<Store, Message> lastMessages = new HashMap<>();
+    /** For each term of a master that may have written last, the longest log that its checkpoint can name. */
+    private final Map<Duty, Message> lastMessages = new HashMap<>();
 
     /** Whether Tidemark's checkpoint must name at least one message. */
     private boolean hasMessage;
@@ -39,10 +39,7 @@ final class Checkpoints {
         if (last == null) {
             mayBeEmpty();
         } else {
-            lastMessages.merge(
-                    master.store,
-                    last,
-                    (old, next) -> master.store.has(old) && old.index() < next.index() ? next : old);
+            lastMessages.merge(master.duty, last, (old, next) -> old.index() < next.index() ? next : old);
         }
     }
 
@@ -68,9 +65,9 @@ final class Checkpoints {
 
     /** Records that a broker has ended. In full mode, it has published no checkpoint that its own disk lacks, unless a slave stood in. */
     void ended(SimulatedBroker broker) {
-        Message last = lastMessages.get(broker.store);
+        Message last = lastMessages.get(broker.duty);
         if (broker.duty.merged && !broker.observes && !world.setup.electsSlaves() && !broker.store.has(last)) {
-            lastMessages.compute(broker.store, (store, lost) -> store.last());
+            lastMessages.compute(broker.duty, (duty, lost) -> broker.store.last());
         }
     }
 
