@@ -316,7 +316,13 @@ final class Protection {
                 (key, old) -> master.tables.isBeyondQueue(position, master.store)
                         ? Exemption.FORKED_TABLE
                         : doubts.of(master, position)));
-        duty.doubts.keySet().forEach(position -> doubts.contestedAt.put(position, world.newId()));
+        duty.doubts.forEach((position, doubt) -> {
+            doubts.contestedAt.put(position, world.newId());
+            if (doubt == Exemption.FORKED_TABLE || doubt == Exemption.UNSENT_RESET) {
+                // Nothing shows whether the row is older or newer than a reset that waits in Tidemark.
+                world.oracle.resets.doubt(position);
+            }
+        });
         for (Position position : List.copyOf(stored.keySet())) {
             if (unrelated || duty.obstacle != null || master.observes || duty.doubts.containsKey(position)) {
                 duty.waived.put(position, stored.remove(position));
