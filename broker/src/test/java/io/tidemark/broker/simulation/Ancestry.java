@@ -21,7 +21,7 @@ final class Ancestry {
     /** The logical time at which a master last merged the table, or -1 if it has had commits without ever being merged. */
     int mergedAt;
 
-    /** The same, or the time at which a slave without copies followed a master with it. */
+    /** The same, or the time at which a slave followed a master with it. */
     int relatedAt;
 
     /** The role in which a broker last could change the table, and when. */
@@ -30,18 +30,33 @@ final class Ancestry {
 
     long writtenMillis;
 
-    /** Whether a slave without copies has brought the table from another era or fork. */
+    /** Whether a slave has brought the table from another era or fork, without a copy. */
     boolean adopted;
 
     /**
-     * By position, the last commit that is later than this table by cause and effect. A consumer made it at a master while this table's
-     * broker ran as a slave in contact with Tidemark, and it passed all earlier offsets.
+     * By position, the last move that is later than this table by cause and effect. Tidemark had it while this table's broker ran as a
+     * slave in contact with it. Either the table lacks the row, or a consumer has passed all earlier offsets meanwhile.
      */
     final Map<Position, Move> laterCommits = new HashMap<>();
+
+    /** By position, the last move that a master had to have in this table. No later fault excuses its loss. */
+    final Map<Position, Move> included = new HashMap<>();
 
     void written(Duty by, long millis) {
         writer = by;
         writtenMillis = millis;
+    }
+
+    /** Records that a master must have merged the table, and taken these moves into it. */
+    void merged(int newEra, int at, Map<Position, Move> taken) {
+        era = newEra;
+        mergedAt = at;
+        relatedAt = at;
+        adopted = false;
+        laterCommits.clear();
+        included.putAll(taken);
+        // The broker's own progress is in other files.
+        included.keySet().removeIf(Position::isOwn);
     }
 
     Ancestry copy() {
@@ -53,6 +68,7 @@ final class Ancestry {
         copy.writtenMillis = writtenMillis;
         copy.adopted = adopted;
         copy.laterCommits.putAll(laterCommits);
+        copy.included.putAll(included);
         return copy;
     }
 }

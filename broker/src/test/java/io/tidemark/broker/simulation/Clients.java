@@ -237,6 +237,7 @@ final class Clients {
     void recreateTopic(SimulatedBroker broker) {
         world.oracle.protection.checkpoints.deletingTopic(broker);
         broker.duty.topicDeletedMillis = world.millis;
+        world.oracle.topicDeleted = true;
         world.append(broker.store, Position.TOPIC, Message.TOPIC_DELETED);
         List<String> rows = Position.GROUPS.stream()
                 .map(group -> RowNames.of(Position.TOPIC, group))
@@ -251,7 +252,7 @@ final class Clients {
                 }
             }
         }
-        // The manual's limit: a topic's deletion counts as a reset of all rows, also of other topics.
+        // A topic's deletion also counts as a reset of the rows of other topics.
         int deletion = Collections.max(broker.tables.twin(Position.ALL.get(0)).resets());
         Position.GROUPS.stream()
                 .map(Position::ofRetries)

@@ -2,8 +2,10 @@ package io.tidemark.broker.simulation;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives from the events whether anything orders a broker's copy of a row and Tidemark's. */
@@ -16,6 +18,12 @@ final class Doubts {
     int masters;
     /** The logical time at which a master last could overwrite offsets that its own do not descend from. */
     int forkedAt;
+
+    /** The logical time at which a master last could replace Tidemark's offsets with a table that shares no history with them. */
+    int declinedAt;
+
+    /** The same for any table, also one with a common history. */
+    private int splitAt;
 
     private final World world;
     private final Protection protection;
@@ -32,28 +40,35 @@ final class Doubts {
         if (broker.duty.doubtsSlaves && protection.stored(position).kind() == Move.Kind.COMMIT_ON_SLAVE) {
             return Exemption.LOG_LACKS_CHECKPOINT;
         }
+        if (beganEmpty(broker, List.of(position))
+                && broker.tables.twin(position).id() == 0) {
+            // Any offset is later than none.
+            return null;
+        }
         for (Position queue : position.ofSameRow()) {
             Move own = broker.tables.twin(queue);
             Move later = ancestry.laterCommits.get(queue);
-            if (position.isOwn() || (own.id() > broker.duty.id && !broker.isSlave() && protection.hasLoaded(broker))) {
+            if (position.isOwn()
+                    || (own.id() > broker.duty.id && !broker.isSlave() && protection.followsLoad(broker, own))) {
                 continue;
             }
             if (later == null
                     && (ancestry.adopted
                             || (ancestry.mergedAt < 0
+                                    && queue.equals(position)
                                     && own.offset() != null
                                     && protection.stored.containsKey(queue)))) {
                 return Exemption.FORKED_TABLE;
             }
 
-            if (Math.max(ancestry.mergedAt, later == null ? 0 : later.id())
-                    < contestedAt.getOrDefault(queue, 0)) {
+            if (Math.max(ancestry.mergedAt, later == null ? 0 : later.id()) < contestedAt(queue)) {
                 return Exemption.FORKED_TABLE;
             }
             if (later == null && !storedResets.containsAll(own.resets())) {
                 return Exemption.UNSENT_RESET;
             }
             if (!precedes(broker)
+                    && !isOnlyBehind(broker, queue)
                     && !(later == null ? own : later)
                             .resets()
                             .containsAll(protection.stored(queue).resets())) {
@@ -61,6 +76,50 @@ final class Doubts {
             }
         }
         return null;
+    }
+
+    /** Returns the logical time before which a copy of a position is in doubt. */
+    int contestedAt(Position position) {
+        return Math.max(contestedAt.getOrDefault(position, 0), world.oracle.hasSeenRewind(position) ? splitAt : 0);
+    }
+
+    /** Whether a table began empty, and had none of these positions when its broker got its role. */
+    static boolean beganEmpty(SimulatedBroker broker, List<Position> positions) {
+        return broker.startedEmpty
+                && broker.tables.ancestry.era == Ancestry.BLANK
+                && (broker.duty.isFirst
+                        || positions.stream().allMatch(position -> Tables.get(broker.tables.own, position) == null));
+    }
+
+    /** Whether Tidemark's offsets descend from the table's last merge, and have not moved a position below the table's offset. */
+    private boolean isOnlyBehind(SimulatedBroker broker, Position position) {
+        Ancestry ancestry = broker.tables.ancestry;
+        Long own = Tables.get(broker.tables.own, position);
+        Move stored = protection.stored(position);
+        if (ancestry.adopted || ancestry.mergedAt < Math.max(1, forkedAt)) {
+            return false;
+        }
+        if (own == null) {
+            return true;
+        }
+        return !world.oracle.resets.lacksDelete(position, broker.tables.twin(position))
+                && Stream.concat(Stream.of(stored), world.oracle.movesAfter(position, stored.id()))
+                        .allMatch(move -> move.offset() != null && own <= move.offsetOrZero());
+    }
+
+    /**
+     * Records that a master may decline all of Tidemark's offsets. If its table has a common history with them, only the rows that were
+     * ever moved back come into doubt. All copies of any other row still differ only by progress.
+     */
+    void declined(SimulatedBroker master) {
+        Ancestry ancestry = master.tables.ancestry;
+        if (ancestry.mergedAt <= 0
+                || ancestry.adopted
+                || ancestry.relatedAt < declinedAt
+                || ancestry.era != protection.era) {
+            declinedAt = world.newId();
+        }
+        splitAt = world.newId();
     }
 
     /** Whether Tidemark must know that it has all of the table with which a broker began its role. */
@@ -80,9 +139,18 @@ final class Doubts {
     boolean hasForked(SimulatedBroker broker) {
         return broker.tables.ancestry.mergedAt < forkedAt
                 || Position.ALL.stream().anyMatch(position -> broker.tables.isBeyondQueue(position, broker.store))
-                || (!precedes(broker) && world.oracle.hasSeenRewind())
+                || (!precedes(broker)
+                        && Position.ALL.stream()
+                                .anyMatch(position ->
+                                        world.oracle.hasSeenRewind(position) && !isOnlyBehind(broker, position)))
                 || broker.tables.twin.values().stream()
-                        .anyMatch(move -> !storedResets.containsAll(move.resets()) || !broker.store.has(move.passed()));
+                        .anyMatch(move -> hasInheritedUnsentReset(broker, move) || !broker.store.has(move.passed()));
+    }
+
+    /** A reset at a new master is later than all that Tidemark had, so only a reset from before its term can fork the table. */
+    private boolean hasInheritedUnsentReset(SimulatedBroker broker, Move move) {
+        return move.resets().stream()
+                .anyMatch(id -> !storedResets.contains(id) && (broker.isSlave() || id < broker.duty.id));
     }
 
     /** Records that a master has got resets from its predecessor's late copy. The predecessor has still not sent them. */

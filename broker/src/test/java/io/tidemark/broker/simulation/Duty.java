@@ -27,6 +27,9 @@ final class Duty {
     /** The reasons for those of {@link #waived} that concern only their row. */
     final Map<Position, Exemption> doubts = new HashMap<>();
 
+    /** Whether this is the first role of its process. */
+    boolean isFirst;
+
     /** The number of masters up to this one. */
     int rank;
 
@@ -73,11 +76,21 @@ final class Duty {
 
     long followedMillis;
 
+    /** The master whose next writes confirm a slave's copy, the era of that copy, and when the master last could not write. */
+    @Nullable
+    Duty copiedFrom;
+
+    int copiedEra;
+    long unconfirmedMillis;
+
     /** When a master last deleted the topic, or -1. */
     long topicDeletedMillis = -1;
 
     /** When a slave last received a message. */
     long receivedMillis;
+
+    /** When a slave last copied its master's offsets. */
+    long copiedMillis;
 
     /** See {@link Doubts#hasForked}; for a master, at any time before its merge. */
     boolean forked;

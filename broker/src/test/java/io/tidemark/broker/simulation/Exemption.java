@@ -36,7 +36,7 @@ enum Exemption {
     DEPOSED(2),
     /** The broker could not ask Tidemark, and has no standby state that is as new. Ends when it can ask. */
     TIDEMARK_UNREACHABLE(2),
-    /** Without epochs, a master must wait until its predecessor's claim expires. Ends after 2.5 s. */
+    /** Without epochs, a master takes a slave's commit only once its predecessor's claim has expired. Ends after 2.5 s. */
     CLAIM_NOT_EXPIRED(2),
     /** The log may lack what Tidemark's offsets depend on, and there is no standby state that is as new. Ends with a commit. */
     LOG_LACKS_CHECKPOINT(2),
@@ -45,18 +45,24 @@ enum Exemption {
      * proves nothing. Ends a second after the first message or the deletion.
      */
     EMPTY_CHECKPOINT(2),
-    /** A master has declined Tidemark's offsets since the table was last in step. Ends with a commit or a copy. */
+    /**
+     * A master has declined Tidemark's offsets since the table was last in step, and either the row has been moved back or the two tables
+     * have no common history. Ends with a commit or a copy.
+     */
     FORKED_TABLE(2),
     /**
      * An operator has replaced the table or Tidemark's data. Nothing then orders
      * the two. Ends as {@link #FORKED_TABLE} does.
      */
     UNRELATED_TABLE(2),
-    /** A slave cannot tell a master that does not reach Tidemark from one without the plug-in. Ends with a commit or the next copy. */
+    /** A slave cannot tell a master that does not reach Tidemark from one without the plug-in. Ends with a commit, a copy or that master's writes. */
     UNCONFIRMED_COPY(2),
     /** The row has a reset or delete that Tidemark may lack, which wins over Tidemark's progress. Ends with a commit or a copy. */
     UNSENT_RESET(2),
-    /** Tidemark has a reset of the row, and the table may have later commits that Tidemark lacks. Ends with a commit or a copy. */
+    /**
+     * Tidemark has a reset of the row, and the table has forked from it or has a higher offset, which may be a later commit. Ends with a
+     * commit or a copy.
+     */
     CONCURRENT_RESET(2),
     /** Only the claim's holder can release a reset made in Tidemark, so others serve their own offset. Ends with its next commit. */
     RESET_HELD_FOR_MASTER(2),

@@ -106,14 +106,18 @@ final class Finale {
                 || file == null
                 || ((world.setup.copies() || !broker.isSlave())
                         && (file.ancestry.mergedAt
-                                        < protection.doubts.contestedAt.values().stream().reduce(0, Math::max)
+                                        < Position.ALL.stream()
+                                                .mapToInt(protection.doubts::contestedAt)
+                                                .max()
+                                                .orElse(0)
                                 || file.ancestry.adopted))
                 || file.ancestry.era != protection.era
                 || (!broker.isSlave() && file.ancestry.mergedAt < duty.id)
-                || file.ancestry.relatedAt < protection.declinedAt) {
+                || file.ancestry.relatedAt < protection.doubts.declinedAt) {
             return false;
         }
-        if (world.setup.copies() && Position.ALL.stream().anyMatch(position -> protection.doubts.of(broker, position) != null)) {
+        if (world.setup.copies()
+                && Position.ALL.stream().anyMatch(position -> protection.doubts.of(broker, position) != null)) {
             return false;
         }
         return (broker.isSlave() && !world.setup.copies())

@@ -31,6 +31,9 @@ final class Oracle {
     /** Whether all faults have been healed, so that no exemption from the second promise may be left. */
     boolean healed;
 
+    /** Whether the topic has been deleted at any broker. That counts as a reset of all rows. */
+    boolean topicDeleted;
+
     private final World world;
 
     /** Every move of each position, oldest first. */
@@ -60,6 +63,12 @@ final class Oracle {
     /** Whether any position has been reset, deleted or corrected. */
     boolean hasSeenRewind() {
         return rewound || !resets.isEmpty();
+    }
+
+    boolean hasSeenRewind(Position position) {
+        return topicDeleted
+                || resets.hasAnyOf(position)
+                || movesAfter(position, 0).anyMatch(move -> !move.resets().isEmpty());
     }
 
     long highestOffset(Position position) {

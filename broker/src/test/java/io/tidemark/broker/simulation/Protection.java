@@ -54,9 +54,6 @@ final class Protection {
     /** When a master last could take the claim. */
     long claimedMillis;
 
-    /** The logical time at which a master last could decline all of Tidemark's offsets. */
-    int declinedAt;
-
     /** The {@link Duty#rank} of the last master that must have merged. */
     private int mergedRank;
 
@@ -122,15 +119,19 @@ final class Protection {
             return Exemption.RESET_HELD_FOR_MASTER;
         }
         Duty duty = broker.duty;
-        Move known = duty.known.get(position);
-        if (known != null && known.id() >= best(duty, position).id()) {
+        Move known = known(broker, position);
+        if (known.id() > 0 && known.id() >= best(duty, position).id()) {
             return null;
         }
         if (duty.waived.containsKey(position)) {
             return duty.obstacle != null ? duty.obstacle : duty.doubts.getOrDefault(position, Exemption.NAME_CLASH);
         }
         Exemption doubt = doubts.of(broker, position);
-        return duty.merged ? null : doubt != null ? doubt : whyNotLoaded(broker);
+        Exemption unloaded = whyNotLoaded(broker);
+        // A master can read all that a silent predecessor wrote without the claim.
+        boolean canRead =
+                unloaded == Exemption.CLAIM_NOT_EXPIRED && stored(position).kind() != Move.Kind.COMMIT_ON_SLAVE;
+        return duty.merged ? null : doubt != null ? doubt : canRead ? null : unloaded;
     }
 
     private @Nullable Exemption whyNotLoaded(SimulatedBroker broker) {
@@ -146,14 +147,29 @@ final class Protection {
         return handicap(broker) == null && world.millis > broker.duty.beganMillis && whyNotLoaded(broker) == null;
     }
 
+    /** Whether a master must have read Tidemark's offsets before a move of its own. A consumer waits for that without the claim too. */
+    boolean followsLoad(SimulatedBroker master, Move move) {
+        return hasLoaded(master)
+                || (handicap(master) == null
+                        && whyNotLoaded(master) == Exemption.CLAIM_NOT_EXPIRED
+                        && move.kind() == Move.Kind.COMMIT);
+    }
+
     /** Returns the move at or after which a broker must resume. */
     Move owed(SimulatedBroker broker, Position position) {
         Exemption exemption = exemption(broker, position);
         if (handicap(broker) != null || exemption == Exemption.RESET_HELD_FOR_MASTER) {
             return Move.NONE;
         }
-        Move known = broker.duty.known.getOrDefault(position, Move.NONE);
+        Move known = known(broker, position);
         return exemption == null ? Move.later(known, stored.getOrDefault(position, Move.NONE)) : known;
+    }
+
+    /** Returns the last move that a broker must have without asking Tidemark. */
+    private static Move known(SimulatedBroker broker, Position position) {
+        return Move.later(
+                broker.duty.known.getOrDefault(position, Move.NONE),
+                broker.tables.ancestry.included.getOrDefault(position, Move.NONE));
     }
 
     Move stored(Position position) {
@@ -176,8 +192,12 @@ final class Protection {
     /** Gives a broker the duty of its new role. */
     void roleChanged(SimulatedBroker broker, boolean wasSlave) {
         Duty before = broker.duty;
+        if (wasSlave) {
+            SavedStandby.record(broker);
+        }
         Duty duty = new Duty(world.newId(), world.millis);
         broker.duty = duty;
+        duty.isFirst = before.id == 0;
         duty.precedes = doubts.precedes(broker.tables.ancestry);
         if (!broker.isSlave()) {
             duty.rank = ++doubts.masters;
@@ -187,7 +207,7 @@ final class Protection {
         }
         if (wasSlave) {
             duty.known.putAll(before.known);
-        } else if (before.id == 0) {
+        } else if (duty.isFirst) {
             SavedStandby.started(world, broker);
         }
         clashes |= broker.host.equals(world.otherHost) && broker.host.jar != Host.Jar.NONE;
@@ -226,11 +246,8 @@ final class Protection {
         if (!checkpoints.hasMessage() && (broker.isSlave() ? broker.store.readable : broker.takeCut()) > 0) {
             return Exemption.EMPTY_CHECKPOINT;
         }
-        boolean isEmpty = broker.startedEmpty
-                && !broker.isSlave()
-                && broker.startMillis == broker.duty.beganMillis
-                && broker.tables.ancestry.era == Ancestry.BLANK;
-        return broker.tables.ancestry.relatedAt < declinedAt && !isEmpty ? Exemption.FORKED_TABLE : null;
+        boolean isEmpty = Doubts.beganEmpty(broker, Position.ALL);
+        return broker.tables.ancestry.relatedAt < doubts.declinedAt && !isEmpty ? Exemption.FORKED_TABLE : null;
     }
 
     void moved(SimulatedBroker broker, Position position, Move move) {
@@ -242,7 +259,7 @@ final class Protection {
         ancestry.written(duty, world.millis);
         if (ancestry.mergedAt == 0
                 && !position.isOwn()
-                && (broker.isSlave() ? ancestry.relatedAt == 0 : !hasLoaded(broker))) {
+                && (broker.isSlave() ? ancestry.relatedAt == 0 : !followsLoad(broker, move))) {
             ancestry.mergedAt = -1;
         }
         if (broker.isSlave() || move.rewinds()) {
@@ -297,7 +314,9 @@ final class Protection {
         }
         if (!duty.merged) {
             claimedMillis = world.millis;
-            declinedAt = duty.obstacle != null ? world.newId() : declinedAt;
+            if (duty.obstacle != null) {
+                doubts.declined(broker);
+            }
             doubts.forkedAt =
                     duty.obstacle != null || duty.forked || handicap(broker) != null ? world.newId() : doubts.forkedAt;
         }
@@ -380,6 +399,14 @@ final class Protection {
     private void publish(SimulatedBroker master) {
         Duty duty = master.duty;
         long sentMillis = world.millis - sendMillis(master);
+        if (!duty.merged && world.millis > duty.claimMillis && hasLoaded(master)) {
+            // An outage that follows takes away nothing that a consumer could have had by now.
+            stored.forEach((position, move) -> {
+                if (exemption(master, position) == null) {
+                    duty.known.merge(position, move, Move::later);
+                }
+            });
+        }
         // A master on another log leaves Tidemark alone until it has offsets.
         // An observer does so while Tidemark has offsets without a claim.
         if (!duty.merged
@@ -397,11 +424,13 @@ final class Protection {
             mergedRank = duty.rank;
             published = true;
             mayLackClaim = false;
-            master.tables.ancestry.era = era;
-            master.tables.ancestry.adopted = false;
-            master.tables.ancestry.laterCommits.clear();
-            master.tables.ancestry.mergedAt = world.newId();
-            master.tables.ancestry.relatedAt = master.tables.ancestry.mergedAt;
+            int mergedAt = world.newId();
+            master.tables.ancestry.merged(era, mergedAt, master.observes ? Map.of() : stored);
+            if (!master.observes && master.store.file != null) {
+                // A restart must not undo the merge.
+                master.store.file.ancestry.merged(era, mergedAt, stored);
+                master.store.file.savedAfterLoss = master.startedEmpty;
+            }
             olderReleaseUntil = Math.min(olderReleaseUntil, world.newId());
             stored.forEach((position, move) -> duty.known.merge(position, move, Move::later));
             holders.keySet().retainAll(Set.of(Holder.of(master)));

@@ -14,10 +14,19 @@ record SavedStandby(
         @Nullable Message logEnd,
         @Nullable Tables file) {
 
-    /** Records that a broker has ended. */
+    /** Records that a broker has ended. A master that has never reached Tidemark leaves what it had as a slave. */
     static void ended(SimulatedBroker broker) {
+        if (broker.isSlave()) {
+            record(broker);
+        } else if (broker.plugin == null || broker.duty.mayHaveWritten) {
+            broker.store.standby = null;
+        }
+    }
+
+    /** Records that a broker's term as a slave ends. */
+    static void record(SimulatedBroker broker) {
         Duty duty = broker.duty;
-        broker.store.standby = broker.isSlave() && broker.plugin != null
+        broker.store.standby = broker.plugin != null
                 ? new SavedStandby(Map.copyOf(duty.known), duty.standbyLogEnd, broker.store.file)
                 : null;
     }
@@ -31,9 +40,10 @@ record SavedStandby(
         if (saved == null
                 || store.file == null
                 || !store.file.equals(saved.file)
+                || store.file.savedAfterLoss
                 || !store.has(saved.logEnd)
                 || ancestry.era != protection.era
-                || ancestry.relatedAt < protection.declinedAt) {
+                || ancestry.relatedAt < protection.doubts.declinedAt) {
             return;
         }
         broker.duty.standbyLogEnd = saved.logEnd;

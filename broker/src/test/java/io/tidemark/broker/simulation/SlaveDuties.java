@@ -6,6 +6,9 @@ import java.util.Set;
 
 /** Derives from the events which commits a slave must pass on, and which moves its standby state must have. */
 final class SlaveDuties {
+    /** A master writes once a second even if no offset moves, and a slave must see two of its writes. */
+    private static final int CONFIRM_MILLIS = 2 * Protection.MARK_MILLIS + Protection.SEND_MILLIS;
+
     /** The ids of the commits with which a consumer has moved beyond all earlier offsets. */
     final Set<Integer> advances = new HashSet<>();
 
@@ -19,6 +22,7 @@ final class SlaveDuties {
 
     void follow(SimulatedBroker slave) {
         Duty duty = slave.duty;
+        confirmCopy(slave);
         // Only a message from the claim's holder shows a slave that the end of its log is that holder's.
         boolean hasHoldersLog = duty.receivedMillis
                 > Math.max(protection.claimedMillis, Math.max(duty.beganMillis, slave.contactMillis))
@@ -47,24 +51,24 @@ final class SlaveDuties {
             return;
         }
         SimulatedBroker master = world.masterHost.broker;
-        if (!world.setup.copies()
-                && master != null
+        if (master != null
                 && master.duty.inStepMillis >= world.millis - World.SLICE_MILLIS
-                && world.millis - duty.beganMillis >= Protection.RECONNECT_MILLIS) {
+                && world.millis - Math.max(duty.beganMillis, duty.copiedMillis) > CONFIRM_MILLIS) {
             Ancestry ancestry = slave.tables.ancestry;
             if (duty.obstacle != null) {
                 ancestry.adopted = true;
                 ancestry.laterCommits.clear();
             }
             ancestry.era = protection.era;
-            ancestry.relatedAt = Math.max(1, protection.declinedAt);
+            ancestry.relatedAt = Math.max(1, protection.doubts.declinedAt);
             duty.followsFrom =
                     master.duty.id < duty.followsFrom && duty.followedMillis == world.millis - World.SLICE_MILLIS
                             ? duty.followsFrom
                             : world.newId();
             duty.followedMillis = world.millis;
             protection.stored.forEach((position, move) -> {
-                if (move.id() > duty.followsFrom && advances.contains(move.id())) {
+                boolean lacksRow = !slave.tables.own.containsKey(position.row()) && !position.isOwn();
+                if (lacksRow || (move.id() > duty.followsFrom && advances.contains(move.id()))) {
                     ancestry.laterCommits.put(position, move);
                 }
             });
@@ -80,6 +84,20 @@ final class SlaveDuties {
         }
     }
 
+    /** Ends the doubt about a copy once the master that gave it has written to Tidemark again, in the same role. */
+    private void confirmCopy(SimulatedBroker slave) {
+        Duty duty = slave.duty;
+        SimulatedBroker master = world.masterHost.broker;
+        if (master == null
+                || !master.duty.equals(duty.copiedFrom)
+                || master.duty.inStepMillis < world.millis - World.SLICE_MILLIS) {
+            duty.unconfirmedMillis = world.millis;
+        } else if (world.millis - Math.max(duty.unconfirmedMillis, slave.contactMillis) > CONFIRM_MILLIS) {
+            slave.tables.ancestry.era = duty.copiedEra;
+            duty.copiedFrom = null;
+        }
+    }
+
     /** Records that RocketMQ has changed a slave's log or table, which may void its standby state. */
     void replicated(SimulatedBroker slave, boolean copied) {
         Duty duty = slave.duty;
@@ -87,10 +105,15 @@ final class SlaveDuties {
         boolean confirmed = protection.isInContact(slave)
                 && ancestry.writer != null
                 && ancestry.writer.inStepMillis >= world.millis - Protection.SEND_MILLIS;
-        if (copied && !confirmed && ancestry.era != Ancestry.FOREIGN) {
-            ancestry.era = Ancestry.UNCONFIRMED;
-        }
         if (copied) {
+            duty.copiedMillis = world.millis;
+            duty.copiedFrom = null;
+            if (!confirmed && ancestry.era != Ancestry.FOREIGN) {
+                duty.copiedFrom = ancestry.writer != null && ancestry.writer.merged ? ancestry.writer : null;
+                duty.copiedEra = ancestry.era;
+                duty.unconfirmedMillis = world.millis;
+                ancestry.era = Ancestry.UNCONFIRMED;
+            }
             Tables file = Objects.requireNonNull(slave.store.file);
             file.savedByCopy = true;
             // An observer may not save the copy again once it trusts it.
@@ -99,7 +122,7 @@ final class SlaveDuties {
         if (!slave.store.has(duty.standbyLogEnd)
                 || (copied
                         && (slave.tables.ancestry.era != protection.era
-                                || slave.tables.ancestry.relatedAt < protection.declinedAt))) {
+                                || slave.tables.ancestry.relatedAt < protection.doubts.declinedAt))) {
             duty.known.clear();
         } else if (copied) {
             duty.known.keySet().removeIf(position -> protection.doubts.of(slave, position) != null);

@@ -26,6 +26,9 @@ final class Tables {
     /** Whether this is a slave's file from before the plug-in saw the copy in it. */
     boolean savedByCopy;
 
+    /** Whether this is the file that a master which began without offsets has saved with its merge. It counts as lost too. */
+    boolean savedAfterLoss;
+
     Tables copy() {
         Tables copy = new Tables();
         own.forEach((row, offsets) -> copy.own.put(row, new ConcurrentHashMap<>(offsets)));

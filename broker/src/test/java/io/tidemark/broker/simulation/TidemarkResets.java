@@ -75,6 +75,10 @@ final class TidemarkResets {
                 .orElse(0);
     }
 
+    boolean hasAnyOf(Position position) {
+        return !of(position).isEmpty();
+    }
+
     boolean isEmpty() {
         return resets.isEmpty();
     }
