@@ -19,6 +19,7 @@ final class Finale {
 
     /** @param failure its bits select a crash or a power cut, a restart or a promotion, and the slave */
     void play(int failure) {
+        world.oracle.inFinale = true;
         heal();
         play(Event.Kind.PRODUCE.with(1));
         consumeAll();

@@ -28,6 +28,9 @@ final class Oracle {
     final DelayOracle delays;
     final DelayOracle retries;
 
+    /** Whether the {@link Finale} has begun. */
+    boolean inFinale;
+
     /** Whether all faults have been healed, so that no exemption from the second promise may be left. */
     boolean healed;
 
@@ -91,9 +94,7 @@ final class Oracle {
         world.trace(start::toString);
         Exemption exemption = protection.exemption(broker, position);
         coverage.starts++;
-        if (exemption == null) {
-            coverage.protectedStarts++;
-        } else {
+        if (exemption != null) {
             exempt(exemption);
         }
         Move owed = protection.owed(broker, position);
@@ -114,7 +115,6 @@ final class Oracle {
 
     private void checkProtection(Start start, Move owed, @Nullable Exemption exemption) {
         long floor = floor(start.position(), start.queue(), owed);
-        coverage.startsAheadOfTwin += start.twin() < floor ? 1 : 0;
         // An old broker itself sends a consumer from beyond the queue to its beginning.
         long offset = Math.max(start.own(), Objects.requireNonNullElse(start.offset(), 0L));
         if (offset < floor) {
@@ -127,12 +127,14 @@ final class Oracle {
                     || (owed.id() > start.broker().duty.id && !start.broker().isSlave())) {
                 throw start.violation(Violation.Kind.UNPROTECTED, "needlessly skips offset " + owed.offset());
             }
-            coverage.protectedStarts -= exemption == null ? 1 : 0;
             exempt(Exemption.CONCURRENT_RESET);
         }
         Duty duty = start.broker().duty;
-        if (exemption != null
-                && offset < floor(start.position(), start.queue(), protection.best(duty, start.position()))) {
+        long best = floor(start.position(), start.queue(), protection.best(duty, start.position()));
+        if (!inFinale && start.twin() < Math.max(floor, best)) {
+            coverage.countAtStake(exemption, offset >= best);
+        }
+        if (exemption != null && offset < best) {
             notices.lostProtection(start, exemption);
         }
         boolean mayBeReset = movesAfter(start.position(), owed.id()).anyMatch(Move::rewinds);

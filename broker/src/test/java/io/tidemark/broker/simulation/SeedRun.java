@@ -9,7 +9,10 @@ import java.util.stream.LongStream;
 
 /** The result of playing a range of seeds, on all processors. */
 final class SeedRun {
-    static final int PROTECTED_PERCENT_MIN = 80;
+    /** The gate for {@link Coverage#requiredPercent}. */
+    private static final int REQUIRED_PERCENT_MIN = 83;
+
+    private static final int DEFAULT_SEEDS = 1_000;
 
     final Coverage coverage = new Coverage();
 
@@ -22,7 +25,7 @@ final class SeedRun {
     static SeedRun ofProperties() {
         Long only = Long.getLong("tidemark.test.seed");
         long first = only != null ? only : Long.getLong("tidemark.test.firstSeed", 0);
-        long count = only != null ? 1 : Long.getLong("tidemark.test.seeds", 1_000);
+        long count = only != null ? 1 : Long.getLong("tidemark.test.seeds", DEFAULT_SEEDS);
         return LongStream.range(first, first + count).parallel().collect(SeedRun::new, SeedRun::play, SeedRun::add);
     }
 
@@ -58,7 +61,7 @@ final class SeedRun {
 
     /** Whether the oracle has required protection often enough. The share of a few seeds means nothing. */
     boolean coversEnough() {
-        return seeds < 100 || coverage.protectedPercent() >= PROTECTED_PERCENT_MIN;
+        return seeds < DEFAULT_SEEDS || coverage.requiredPercent() >= REQUIRED_PERCENT_MIN;
     }
 
     /** Returns the first failure of each kind as a minimal script, with its trace. */
