@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,28 +22,18 @@ final class Protection {
     /** How long a broker may take to come back after an outage: a request's timeout and the pause before the next. */
     static final int RECONNECT_MILLIS = 4_000;
 
-    static final int CLAIM_EXPIRY_MILLIS = 2_500;
-    private static final int CLAIM_WATCH_MILLIS = 1_600;
     static final int MARK_MILLIS = 1_000;
     private static final int LATE_COPY_MILLIS = 1_500;
-
-    private record Holder(String address, boolean acting) {
-        static Holder of(SimulatedBroker broker) {
-            return new Holder(broker.address(), !broker.isMaster());
-        }
-    }
 
     final Checkpoints checkpoints;
     final Doubts doubts;
     final SlaveDuties slaves;
 
     private final World world;
+    private final Claims claims;
 
     /** The move that Tidemark must have of each position, unless it has a later one. */
     final Map<Position, Move> stored = new HashMap<>();
-
-    /** For each address that may hold the claim, when its broker last could write. */
-    private final Map<Holder, Long> holders = new HashMap<>();
 
     int era = 1;
 
@@ -66,6 +55,7 @@ final class Protection {
 
     Protection(World world) {
         this.world = world;
+        this.claims = new Claims(world);
         this.checkpoints = new Checkpoints(world);
         this.doubts = new Doubts(world, this);
         this.slaves = new SlaveDuties(world, this);
@@ -216,15 +206,7 @@ final class Protection {
         }
         duty.obstacle = obstacle(broker);
         if (!broker.isSlave() && world.setup.replication() != Setup.Replication.CONTROLLER) {
-            holders.forEach((holder, millis) -> {
-                // A master takes the claim from an acting master at once.
-                if (!holder.address.equals(broker.address()) && !(holder.acting && broker.isMaster())) {
-                    duty.claimMillis = Math.max(
-                            duty.claimMillis,
-                            Math.max(millis + CLAIM_EXPIRY_MILLIS, world.millis + CLAIM_WATCH_MILLIS));
-                }
-            });
-            duty.delay = duty.claimMillis > world.millis + CLAIM_WATCH_MILLIS ? Exemption.CLAIM_NOT_EXPIRED : null;
+            claims.await(broker);
         }
         if (broker.host.jar == Host.Jar.RELEASED) {
             mayRun(broker);
@@ -292,7 +274,7 @@ final class Protection {
         duty.forked |= !duty.merged && doubts.hasForked(broker);
         if (!duty.merged && !isInContact(broker)) {
             duty.delay = Exemption.TIDEMARK_UNREACHABLE;
-            duty.claimMillis = Math.max(duty.claimMillis, broker.contactMillis + CLAIM_EXPIRY_MILLIS);
+            duty.claimMillis = Math.max(duty.claimMillis, broker.contactMillis + Claims.EXPIRY_MILLIS);
         }
         boolean fenced =
                 published && duty.rank < mergedRank && world.slaveHosts.contains(broker.host) && broker.isMaster();
@@ -320,7 +302,7 @@ final class Protection {
             doubts.forkedAt =
                     duty.obstacle != null || duty.forked || handicap(broker) != null ? world.newId() : doubts.forkedAt;
         }
-        holders.put(Holder.of(broker), world.millis);
+        claims.mayHold(broker);
         checkpoints.mayPublish(broker);
     }
 
@@ -360,7 +342,7 @@ final class Protection {
     /** Records what a broker must have done in the slice that ends. */
     void hasRun(SimulatedBroker broker) {
         Duty duty = broker.duty;
-        if (!broker.isSlave() && Objects.equals(holders.get(Holder.of(broker)), world.millis)) {
+        if (!broker.isSlave() && claims.mayHaveJustWritten(broker)) {
             checkpoints.mayPublish(broker);
         }
         if (broker.paused || (broker.isSlave() ? world.replicas.hasMaster() : !world.replicas.keepUpWith(broker))) {
@@ -433,7 +415,7 @@ final class Protection {
             }
             olderReleaseUntil = Math.min(olderReleaseUntil, world.newId());
             stored.forEach((position, move) -> duty.known.merge(position, move, Move::later));
-            holders.keySet().retainAll(Set.of(Holder.of(master)));
+            claims.mustHold(master);
             checkpoints.merged(master);
         }
         duty.inStepMillis = world.millis;
@@ -481,7 +463,7 @@ final class Protection {
         era++;
         published = false;
         clashes = world.otherHost.broker != null || (fromBackup && clashesInBackup);
-        holders.put(new Holder("unknown", false), world.millis);
+        claims.replaced();
         world.oracle.resets.doubtAll();
         for (SimulatedBroker broker : world.brokers()) {
             broker.duty.obstacle = Exemption.UNRELATED_TABLE;

@@ -34,7 +34,7 @@ final class SlaveDuties {
         while (!duty.unsent.isEmpty()
                 && Math.max(
                                 duty.unsent.get(0).millis(),
-                                Math.max(duty.steadyMillis, slave.contactMillis) + Protection.CLAIM_EXPIRY_MILLIS)
+                                Math.max(duty.steadyMillis, slave.contactMillis) + Claims.EXPIRY_MILLIS)
                         <= sentMillis) {
             Duty.Unsent sent = duty.unsent.remove(0);
             // A slave cannot tell which topic was deleted, so it distrusts all older messages.
