@@ -66,6 +66,10 @@ final class DelayOracle {
         return copies.getOrDefault(message, List.of()).stream().anyMatch(store::has);
     }
 
+    private boolean wasDeliveredBefore(Message message, int id) {
+        return copies.getOrDefault(message, List.of()).stream().anyMatch(copy -> copy.id() < id);
+    }
+
     /** Records the offsets that RocketMQ has loaded from its file. */
     void loaded(Store store, List<Message> queue, Delays file) {
         long strayEnd = store.has(file.dependency()) ? 0 : file.own();
@@ -88,7 +92,9 @@ final class DelayOracle {
         long floor = oracle.floor(position, queue, oracle.protection.owed(broker, position));
         for (int at = 0; at < queue.size(); at++) {
             boolean delivered = isDelivered(queue.get(at), broker.store);
-            boolean putBack = !followed.contains(table.putBack()) && table.putBack() > restoredAt;
+            boolean putBack = !followed.contains(table.putBack())
+                    && table.putBack() > restoredAt
+                    && wasDeliveredBefore(queue.get(at), table.putBack());
             if (at >= start.twin() && at < start.own() && (putBack || !delivered)) {
                 Exemption exemption = passed.get(queue.get(at));
                 if (putBack || exemption == null) {
