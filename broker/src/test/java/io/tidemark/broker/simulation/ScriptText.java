@@ -83,7 +83,7 @@ final class ScriptText {
             } else if (word.matches("[0-9]+")) {
                 amount = Integer.parseInt(word);
             } else if (word.startsWith("jar=")) {
-                amount = Host.Jar.valueOf(word.substring("jar=".length())).ordinal();
+                amount = List.of(Host.Jar.values()).indexOf(Host.Jar.valueOf(word.substring("jar=".length())));
             } else {
                 target = Event.Target.valueOf(word);
             }
