@@ -228,7 +228,9 @@ final class Protection {
         if (!checkpoints.hasMessage() && (broker.isSlave() ? broker.store.readable : broker.takeCut()) > 0) {
             return Exemption.EMPTY_CHECKPOINT;
         }
-        boolean isEmpty = Doubts.beganEmpty(broker, Position.ALL);
+        // A slave that has followed the offsets of an earlier era belongs to that era, even with an empty table.
+        boolean isEmpty = Doubts.beganEmpty(broker, Position.ALL)
+                && (broker.startEra == era || (broker.duty.isFirst && !broker.isSlave()));
         return broker.tables.ancestry.relatedAt < doubts.declinedAt && !isEmpty ? Exemption.FORKED_TABLE : null;
     }
 

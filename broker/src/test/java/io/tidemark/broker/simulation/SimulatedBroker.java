@@ -41,6 +41,9 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     final SimulatedRetries retries;
     final boolean observes;
     final boolean startedEmpty;
+    /** The {@link Protection#era} in which the process started. */
+    final int startEra;
+
     final Set<Position> pendingResets = new HashSet<>();
 
     /** The rows that were copied from another broker, until the plug-in asks for them. */
@@ -81,6 +84,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.store = host.store;
         this.tables = store.load();
         this.startedEmpty = tables.own.isEmpty();
+        this.startEra = world.oracle.protection.era;
         this.startMillis = world.millis;
         this.observes = host.jar == Host.Jar.OBSERVING;
         this.delays = new SimulatedDelayLevels(world, store);

@@ -53,7 +53,8 @@ final class SlaveDuties {
         SimulatedBroker master = world.masterHost.broker;
         if (master != null
                 && master.duty.inStepMillis >= world.millis - World.SLICE_MILLIS
-                && world.millis - Math.max(duty.beganMillis, duty.copiedMillis) > CONFIRM_MILLIS) {
+                && world.millis - Math.max(duty.beganMillis, duty.copiedMillis) > CONFIRM_MILLIS
+                && world.millis - master.duty.beganMillis > CONFIRM_MILLIS) {
             Ancestry ancestry = slave.tables.ancestry;
             if (duty.obstacle != null) {
                 ancestry.adopted = true;
