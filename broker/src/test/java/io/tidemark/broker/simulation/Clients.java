@@ -235,7 +235,9 @@ final class Clients {
 
     /** Deletes the topic and creates it again. An old stock broker keeps its offsets. */
     void recreateTopic(SimulatedBroker broker) {
-        world.oracle.protection.deletingTopic(broker);
+        world.oracle.protection.checkpoints.deletingTopic(broker);
+        broker.duty.topicDeletedMillis = world.millis;
+        world.oracle.topicDeleted = true;
         world.append(broker.store, Position.TOPIC, Message.TOPIC_DELETED);
         List<String> rows = Position.GROUPS.stream()
                 .map(group -> RowNames.of(Position.TOPIC, group))
@@ -250,7 +252,7 @@ final class Clients {
                 }
             }
         }
-        // A topic's deletion renews the stamps of all rows.
+        // A topic's deletion also counts as a reset of the rows of other topics.
         int deletion = Collections.max(broker.tables.twin(Position.ALL.get(0)).resets());
         Position.GROUPS.stream()
                 .map(Position::ofRetries)

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,47 +22,26 @@ final class Protection {
     /** How long a broker may take to come back after an outage: a request's timeout and the pause before the next. */
     static final int RECONNECT_MILLIS = 4_000;
 
-    static final int CLAIM_EXPIRY_MILLIS = 2_500;
-    private static final int CLAIM_WATCH_MILLIS = 1_600;
     static final int MARK_MILLIS = 1_000;
     private static final int LATE_COPY_MILLIS = 1_500;
 
-    private record Holder(String address, boolean acting) {
-        static Holder of(SimulatedBroker broker) {
-            return new Holder(broker.address(), !broker.isMaster());
-        }
-    }
-
+    final Checkpoints checkpoints;
     final Doubts doubts;
     final SlaveDuties slaves;
 
     private final World world;
+    private final Claims claims;
 
     /** The move that Tidemark must have of each position, unless it has a later one. */
     final Map<Position, Move> stored = new HashMap<>();
-
-    /** For each store whose broker may have written last, the longest log that its checkpoint can name. */
-    private final Map<Store, Message> checkpoints = new HashMap<>();
-
-    /** For each address that may hold the claim, when its broker last could write. */
-    private final Map<Holder, Long> holders = new HashMap<>();
 
     int era = 1;
 
     /** Whether a master has published its whole table in this era. */
     private boolean published;
 
-    /** Whether Tidemark's checkpoint must name at least one message. */
-    private boolean checkpointHasMessage;
-
-    /** When a master last could publish a checkpoint without any message. */
-    private long emptyLogMillis;
-
     /** When a master last could take the claim. */
     long claimedMillis;
-
-    /** The logical time at which a master last could decline all of Tidemark's offsets. */
-    int declinedAt;
 
     /** The {@link Duty#rank} of the last master that must have merged. */
     private int mergedRank;
@@ -77,53 +55,19 @@ final class Protection {
 
     Protection(World world) {
         this.world = world;
+        this.claims = new Claims(world);
+        this.checkpoints = new Checkpoints(world);
         this.doubts = new Doubts(world, this);
         this.slaves = new SlaveDuties(world, this);
     }
 
     /** Whether a log must have Tidemark's checkpoint. */
     boolean isProvenBy(Store store) {
-        return published
-                && checkpointHasMessage
-                && checkpoints.values().stream().allMatch(store::has);
+        return published && checkpoints.hasMessage() && checkpoints.areIn(store);
     }
 
     boolean isPublished() {
         return published;
-    }
-
-    /** Whether every running broker is in step with Tidemark, and has saved a table of the current era, with all resets. */
-    boolean isSettled() {
-        return published && world.brokers().stream().allMatch(this::isSettled);
-    }
-
-    private boolean isSettled(SimulatedBroker broker) {
-        Duty duty = broker.duty;
-        boolean inStep = broker.isSlave()
-                ? world.setup.copies() || duty.followedMillis == world.millis
-                : duty.inStepMillis == world.millis && duty.unsent.isEmpty();
-        Tables file = broker.store.file;
-        if (!inStep
-                || !isInContact(broker)
-                || broker.tables.ancestry.era != era
-                || file == null
-                || ((world.setup.copies() || !broker.isSlave())
-                        && (file.ancestry.mergedAt
-                                        < doubts.contestedAt.values().stream().reduce(0, Math::max)
-                                || file.ancestry.adopted))
-                || file.ancestry.era != era
-                || (!broker.isSlave() && file.ancestry.mergedAt < duty.id)
-                || file.ancestry.relatedAt < declinedAt) {
-            return false;
-        }
-        if (world.setup.copies() && Position.ALL.stream().anyMatch(position -> doubts.of(broker, position) != null)) {
-            return false;
-        }
-        return (broker.isSlave() && !world.setup.copies())
-                || stored.entrySet().stream()
-                        .allMatch(move -> file.twin(move.getKey())
-                                .resets()
-                                .equals(move.getValue().resets()));
     }
 
     boolean clashes() {
@@ -165,15 +109,19 @@ final class Protection {
             return Exemption.RESET_HELD_FOR_MASTER;
         }
         Duty duty = broker.duty;
-        Move known = duty.known.get(position);
-        if (known != null && known.id() >= best(duty, position).id()) {
+        Move known = known(broker, position);
+        if (known.id() > 0 && known.id() >= best(duty, position).id()) {
             return null;
         }
         if (duty.waived.containsKey(position)) {
             return duty.obstacle != null ? duty.obstacle : duty.doubts.getOrDefault(position, Exemption.NAME_CLASH);
         }
         Exemption doubt = doubts.of(broker, position);
-        return duty.merged ? null : doubt != null ? doubt : whyNotLoaded(broker);
+        Exemption unloaded = whyNotLoaded(broker);
+        // A master can read all that a silent predecessor wrote without the claim.
+        boolean canRead =
+                unloaded == Exemption.CLAIM_NOT_EXPIRED && stored(position).kind() != Move.Kind.COMMIT_ON_SLAVE;
+        return duty.merged ? null : doubt != null ? doubt : canRead ? null : unloaded;
     }
 
     private @Nullable Exemption whyNotLoaded(SimulatedBroker broker) {
@@ -189,14 +137,29 @@ final class Protection {
         return handicap(broker) == null && world.millis > broker.duty.beganMillis && whyNotLoaded(broker) == null;
     }
 
+    /** Whether a master must have read Tidemark's offsets before a move of its own. A consumer waits for that without the claim too. */
+    boolean followsLoad(SimulatedBroker master, Move move) {
+        return hasLoaded(master)
+                || (handicap(master) == null
+                        && whyNotLoaded(master) == Exemption.CLAIM_NOT_EXPIRED
+                        && move.kind() == Move.Kind.COMMIT);
+    }
+
     /** Returns the move at or after which a broker must resume. */
     Move owed(SimulatedBroker broker, Position position) {
         Exemption exemption = exemption(broker, position);
         if (handicap(broker) != null || exemption == Exemption.RESET_HELD_FOR_MASTER) {
             return Move.NONE;
         }
-        Move known = broker.duty.known.getOrDefault(position, Move.NONE);
+        Move known = known(broker, position);
         return exemption == null ? Move.later(known, stored.getOrDefault(position, Move.NONE)) : known;
+    }
+
+    /** Returns the last move that a broker must have without asking Tidemark. */
+    private static Move known(SimulatedBroker broker, Position position) {
+        return Move.later(
+                broker.duty.known.getOrDefault(position, Move.NONE),
+                broker.tables.ancestry.included.getOrDefault(position, Move.NONE));
     }
 
     Move stored(Position position) {
@@ -219,18 +182,22 @@ final class Protection {
     /** Gives a broker the duty of its new role. */
     void roleChanged(SimulatedBroker broker, boolean wasSlave) {
         Duty before = broker.duty;
+        if (wasSlave) {
+            SavedStandby.record(broker);
+        }
         Duty duty = new Duty(world.newId(), world.millis);
         broker.duty = duty;
+        duty.isFirst = before.id == 0;
         duty.precedes = doubts.precedes(broker.tables.ancestry);
         if (!broker.isSlave()) {
             duty.rank = ++doubts.masters;
-            duty.doubtsSlaves = broker.store.ranUnmerged;
-            broker.store.ranUnmerged = true;
+            duty.doubtsSlaves = broker.store.ranWithoutTidemark;
+            broker.store.ranWithoutTidemark = true;
             broker.tables.ancestry.written(duty, world.millis);
         }
         if (wasSlave) {
             duty.known.putAll(before.known);
-        } else if (before.id == 0) {
+        } else if (duty.isFirst) {
             SavedStandby.started(world, broker);
         }
         clashes |= broker.host.equals(world.otherHost) && broker.host.jar != Host.Jar.NONE;
@@ -239,15 +206,7 @@ final class Protection {
         }
         duty.obstacle = obstacle(broker);
         if (!broker.isSlave() && world.setup.replication() != Setup.Replication.CONTROLLER) {
-            holders.forEach((holder, millis) -> {
-                // A master takes the claim from an acting master at once.
-                if (!holder.address.equals(broker.address()) && !(holder.acting && broker.isMaster())) {
-                    duty.claimMillis = Math.max(
-                            duty.claimMillis,
-                            Math.max(millis + CLAIM_EXPIRY_MILLIS, world.millis + CLAIM_WATCH_MILLIS));
-                }
-            });
-            duty.delay = duty.claimMillis > world.millis + CLAIM_WATCH_MILLIS ? Exemption.CLAIM_NOT_EXPIRED : null;
+            claims.await(broker);
         }
         if (broker.host.jar == Host.Jar.RELEASED) {
             mayRun(broker);
@@ -263,17 +222,16 @@ final class Protection {
                 || (!published && era > 1)) {
             return Exemption.UNRELATED_TABLE;
         }
-        if (!checkpoints.values().stream().allMatch(broker.store::has)) {
+        if (!checkpoints.areIn(broker.store)) {
             return Exemption.LOG_LACKS_CHECKPOINT;
         }
-        if (!checkpointHasMessage && (broker.isSlave() ? broker.store.readable : broker.takeLogEnd()) > 0) {
+        if (!checkpoints.hasMessage() && (broker.isSlave() ? broker.store.readable : broker.takeLogEnd()) > 0) {
             return Exemption.EMPTY_CHECKPOINT;
         }
-        boolean isEmpty = broker.startedEmpty
-                && !broker.isSlave()
-                && broker.startMillis == broker.duty.beganMillis
-                && broker.tables.ancestry.era == Ancestry.BLANK;
-        return broker.tables.ancestry.relatedAt < declinedAt && !isEmpty ? Exemption.FORKED_TABLE : null;
+        // A slave that has followed the offsets of an earlier era belongs to that era, even with an empty table.
+        boolean isEmpty = Doubts.beganEmpty(broker, Position.ALL)
+                && (broker.startEra == era || (broker.duty.isFirst && !broker.isSlave()));
+        return broker.tables.ancestry.relatedAt < doubts.declinedAt && !isEmpty ? Exemption.FORKED_TABLE : null;
     }
 
     void moved(SimulatedBroker broker, Position position, Move move) {
@@ -285,11 +243,11 @@ final class Protection {
         ancestry.written(duty, world.millis);
         if (ancestry.mergedAt == 0
                 && !position.isOwn()
-                && (broker.isSlave() ? ancestry.relatedAt == 0 : !hasLoaded(broker))) {
+                && (broker.isSlave() ? ancestry.relatedAt == 0 : !followsLoad(broker, move))) {
             ancestry.mergedAt = -1;
         }
         if (broker.isSlave() || move.rewinds()) {
-            ancestry.witnessed.remove(position);
+            ancestry.laterCommits.remove(position);
         }
         duty.unsent.add(new Duty.Unsent(position, move, world.millis));
     }
@@ -299,7 +257,7 @@ final class Protection {
         if (!world.oracle.resets.mayOverrule(position, move)) {
             stored.merge(position, move, Move::later);
             doubts.storedResets.addAll(move.resets());
-            checkpointHasMessage |= move.passed() != null;
+            checkpoints.stored(move);
             world.oracle.resets.stored(position, move);
         }
     }
@@ -318,7 +276,7 @@ final class Protection {
         duty.forked |= !duty.merged && doubts.hasForked(broker);
         if (!duty.merged && !isInContact(broker)) {
             duty.delay = Exemption.TIDEMARK_UNREACHABLE;
-            duty.claimMillis = Math.max(duty.claimMillis, broker.contactMillis + CLAIM_EXPIRY_MILLIS);
+            duty.claimMillis = Math.max(duty.claimMillis, broker.contactMillis + Claims.EXPIRY_MILLIS);
         }
         boolean fenced =
                 published && duty.rank < mergedRank && world.slaveHosts.contains(broker.host) && broker.isMaster();
@@ -340,29 +298,14 @@ final class Protection {
         }
         if (!duty.merged) {
             claimedMillis = world.millis;
-            declinedAt = duty.obstacle != null ? world.newId() : declinedAt;
+            if (duty.obstacle != null) {
+                doubts.declined(broker);
+            }
             doubts.forkedAt =
                     duty.obstacle != null || duty.forked || handicap(broker) != null ? world.newId() : doubts.forkedAt;
         }
-        holders.put(Holder.of(broker), world.millis);
-        mayCheckpoint(broker);
-    }
-
-    private void mayCheckpoint(SimulatedBroker master) {
-        int length = master.store.readable;
-        if (world.replicas.keepUpWith(master) && world.millis - master.duty.steadyMillis > SEND_MILLIS) {
-            length = (int) world.replicas.replicatedEnd(master);
-        }
-        Message last = master.store.lastOf(length);
-        if (last == null) {
-            checkpointHasMessage = false;
-            emptyLogMillis = world.millis;
-        } else {
-            checkpoints.merge(
-                    master.store,
-                    last,
-                    (old, next) -> master.store.has(old) && old.index() < next.index() ? next : old);
-        }
+        claims.mayHold(broker);
+        checkpoints.mayPublish(broker);
     }
 
     /** Gives up the stored moves that a new master may decline and overwrite. */
@@ -376,7 +319,13 @@ final class Protection {
                 (key, old) -> master.tables.isBeyondQueue(position, master.store)
                         ? Exemption.FORKED_TABLE
                         : doubts.of(master, position)));
-        duty.doubts.keySet().forEach(position -> doubts.contestedAt.put(position, world.newId()));
+        duty.doubts.forEach((position, doubt) -> {
+            doubts.contestedAt.put(position, world.newId());
+            if (doubt == Exemption.FORKED_TABLE || doubt == Exemption.UNSENT_RESET) {
+                // Nothing shows whether the row is older or newer than a reset that waits in Tidemark.
+                world.oracle.resets.doubt(position);
+            }
+        });
         for (Position position : List.copyOf(stored.keySet())) {
             if (unrelated || duty.obstacle != null || master.observes || duty.doubts.containsKey(position)) {
                 duty.waived.put(position, stored.remove(position));
@@ -395,8 +344,8 @@ final class Protection {
     /** Records what a broker must have done in the slice that ends. */
     void hasRun(SimulatedBroker broker) {
         Duty duty = broker.duty;
-        if (!broker.isSlave() && Objects.equals(holders.get(Holder.of(broker)), world.millis)) {
-            mayCheckpoint(broker);
+        if (!broker.isSlave() && claims.mayHaveJustWritten(broker)) {
+            checkpoints.mayPublish(broker);
         }
         if (broker.paused || (broker.isSlave() ? world.replicas.hasMaster() : !world.replicas.keepUpWith(broker))) {
             duty.steadyMillis = world.millis;
@@ -434,6 +383,14 @@ final class Protection {
     private void publish(SimulatedBroker master) {
         Duty duty = master.duty;
         long sentMillis = world.millis - sendMillis(master);
+        if (!duty.merged && world.millis > duty.claimMillis && hasLoaded(master)) {
+            // An outage that follows takes away nothing that a consumer could have had by now.
+            stored.forEach((position, move) -> {
+                if (exemption(master, position) == null) {
+                    duty.known.merge(position, move, Move::later);
+                }
+            });
+        }
         // A master on another log leaves Tidemark alone until it has offsets.
         // An observer does so while Tidemark has offsets without a claim.
         if (!duty.merged
@@ -447,24 +404,25 @@ final class Protection {
         if (!duty.merged) {
             world.trace(() -> "oracle: " + master.host.name + " must have merged; obstacle=" + duty.obstacle);
             duty.merged = true;
-            master.store.ranUnmerged = false;
+            master.store.ranWithoutTidemark = false;
             mergedRank = duty.rank;
             published = true;
             mayLackClaim = false;
-            master.tables.ancestry.era = era;
-            master.tables.ancestry.adopted = false;
-            master.tables.ancestry.witnessed.clear();
-            master.tables.ancestry.mergedAt = world.newId();
-            master.tables.ancestry.relatedAt = master.tables.ancestry.mergedAt;
+            int mergedAt = world.newId();
+            master.tables.ancestry.merged(era, mergedAt, master.observes ? Map.of() : stored);
+            if (!master.observes && master.store.file != null) {
+                // A restart must not undo the merge.
+                master.store.file.ancestry.merged(era, mergedAt, stored);
+                master.store.file.savedAfterLoss = master.startedEmpty;
+            }
             olderReleaseUntil = Math.min(olderReleaseUntil, world.newId());
             stored.forEach((position, move) -> duty.known.merge(position, move, Move::later));
-            holders.keySet().retainAll(Set.of(Holder.of(master)));
-            checkpoints.clear();
-            mayCheckpoint(master);
+            claims.mustHold(master);
+            checkpoints.merged(master);
         }
         duty.inStepMillis = world.millis;
         duty.publishedMillis = sentMillis;
-        checkpointHasMessage |= emptyLogMillis + MARK_MILLIS <= sentMillis;
+        checkpoints.published(sentMillis);
         while (!duty.unsent.isEmpty() && duty.unsent.get(0).millis() <= sentMillis) {
             Duty.Unsent sent = duty.unsent.remove(0);
             store(sent.position(), sent.move());
@@ -496,23 +454,6 @@ final class Protection {
         duty.claimMillis = Math.max(duty.claimMillis, world.millis + withinMillis);
     }
 
-    /** Records that a broker has ended. In full mode, it has published no checkpoint that its own disk lacks, unless a slave stood in. */
-    void ended(SimulatedBroker broker) {
-        SavedStandby.ended(broker);
-        Message checkpoint = checkpoints.get(broker.store);
-        if (broker.duty.merged && !broker.observes && !world.setup.electsSlaves() && !broker.store.has(checkpoint)) {
-            checkpoints.compute(broker.store, (store, lost) -> store.last());
-        }
-    }
-
-    /** An admin's change that is written ahead of a topic's deletion can have no checkpoint. */
-    void deletingTopic(SimulatedBroker master) {
-        if (master.duty.unsent.stream().anyMatch(unsent -> unsent.move().rewinds())) {
-            checkpointHasMessage = false;
-            emptyLogMillis = world.millis;
-        }
-    }
-
     void backedUp() {
         clashesInBackup = clashes;
     }
@@ -524,7 +465,7 @@ final class Protection {
         era++;
         published = false;
         clashes = world.otherHost.broker != null || (fromBackup && clashesInBackup);
-        holders.put(new Holder("unknown", false), world.millis);
+        claims.replaced();
         world.oracle.resets.doubtAll();
         for (SimulatedBroker broker : world.brokers()) {
             broker.duty.obstacle = Exemption.UNRELATED_TABLE;
