@@ -43,7 +43,7 @@ public final class StoreRecord {
     private final LongSupplier newId;
     private final PluginLog logger;
     private final Source source;
-    private boolean onlyDelaysReplaced;
+    private boolean delaysReplaced;
     private boolean edited;
 
     /** Whether the delay file was replaced, and Tidemark may still have the offsets from before. */
@@ -138,7 +138,7 @@ public final class StoreRecord {
             topicDeletedPosition = Math.min(field.applyAsLong("deleted"), logEnd);
             boolean savedOffsets = recognizesOffsets(loaded, field.applyAsLong("next"), field.applyAsLong("changed"));
             doubtsDelays = !recognizesDelays(fields.getOrDefault("delivered", Long.MAX_VALUE));
-            onlyDelaysReplaced = doubtsDelays && savedOffsets;
+            delaysReplaced = doubtsDelays && (savedOffsets || files.savedDeliveries() > 0);
             edited = !savedOffsets || doubtsDelays || MarkRow.get(loaded.get(TableMark.ROW), MarkRow.MARK) < savedMark;
             source = edited ? Source.UNKNOWN : Source.RECORDED;
         }
@@ -168,6 +168,7 @@ public final class StoreRecord {
     private boolean recognizesOffsets(Map<String, ? extends Map<Integer, Long>> loaded, long announced, long changed) {
         if (announced != 0 && announced == digest(loaded)) {
             offsetFile.adoptLoaded();
+            saves++;
             return true;
         }
         SavedFile file = files.offsetFile();
@@ -230,9 +231,9 @@ public final class StoreRecord {
         return source;
     }
 
-    /** Whether the delay file was replaced on its own. A start that fails rewrites both files. */
-    public boolean hasOnlyDelaysReplaced() {
-        return onlyDelaysReplaced;
+    /** Whether an operator has replaced the delay file. A start that fails empties the offset file, and may empty this one too. */
+    public boolean hasDelaysReplaced() {
+        return delaysReplaced;
     }
 
     public long id() {

@@ -37,7 +37,7 @@ public final class OwnStore {
         this.mode = mode;
         this.mark = new TableMark(offsets, environment);
         this.record = new StoreRecord(broker.files(), environment::newId, offsets.rows(), log.end(), logger);
-        this.startedBlank = !hasOffsets() && !record.hasOnlyDelaysReplaced();
+        this.startedBlank = !hasOffsets() && !record.hasDelaysReplaced();
     }
 
     /** Trusts a loaded table that names no store, if it is empty or a plug-in without lineages has saved it. */
