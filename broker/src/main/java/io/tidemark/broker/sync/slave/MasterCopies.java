@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * is trusted only if some master has written to Tidemark just before it, or at any time after it, or if its mark has kept running. Thread-safe.
  */
 final class MasterCopies {
-    /** How long before a copy a write still counts. A master writes every second, and takes longer to restart. */
-    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** How long before a copy a write still counts. */
+    private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(Standby.RESTART_MILLIS_MIN);
     /** How long a copy may stay unconfirmed while Tidemark is reachable, before the slave logs that. */
     private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(5);
 

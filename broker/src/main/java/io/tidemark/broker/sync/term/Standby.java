@@ -36,6 +36,9 @@ public final class Standby {
     /** The first new mark may have been in flight when the slave started. The second follows all commits from before that start. */
     private static final int MARKS_UNTIL_CURRENT = 2;
 
+    /** A master writes every second, and takes longer than this to restart. */
+    public static final long RESTART_MILLIS_MIN = 2_000;
+
     public final Witness witness = new Witness();
     private final OwnStore store;
     private final Environment environment;
@@ -271,7 +274,9 @@ public final class Standby {
     /** Whether a change was made after the slave's table last changed. A copy can overtake the changes that it includes. */
     private boolean isLaterThanTable(StoredState before, StoredState after) {
         Version own = store.mark.read().version;
-        boolean passed = before.lineage.markOn(own.branch) > own.mark;
+        // The writer of a late change may have restarted without the plug-in, and have given the copy since.
+        boolean mayPrecedeCopy = tokenAtCopy.isPresent() && after.claim.idleMillis >= RESTART_MILLIS_MIN;
+        boolean passed = before.lineage.markOn(own.branch) > own.mark && !mayPrecedeCopy;
         if (passed || (tokenAtCopy.isPresent() && tokenAtCopy.getAsLong() < after.claim.token)) {
             tokenAtCopy = OptionalLong.empty();
         }
