@@ -79,6 +79,7 @@
         <awaitility.version>4.3.0</awaitility.version>
         <byteman.version>4.0.25</byteman.version>
         <archunit.version>1.5.0</archunit.version>
+        <lincheck.version>3.7</lincheck.version>
         <jazzer.version>0.30.0</jazzer.version>
         <rocketmq.version>5.5.1</rocketmq.version>
         <!-- The 4.x release that tests run in a class loader or process of its own. -->
@@ -315,6 +316,11 @@
                 <groupId>com.tngtech.archunit</groupId>
                 <artifactId>archunit-junit5</artifactId>
                 <version>${archunit.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.jetbrains.lincheck</groupId>
+                <artifactId>lincheck</artifactId>
+                <version>${lincheck.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.code-intelligence</groupId>

@@ -52,6 +52,11 @@
             <artifactId>archunit-junit5</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>org.jetbrains.lincheck</groupId>
+            <artifactId>lincheck</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -138,11 +143,13 @@
                                 <param>io.tidemark.broker.sync.term.Standby</param>
                             </targetClasses>
                             <targetTests>
+                                <param>io.tidemark.broker.host.SavedOffsetsTest</param>
                                 <param>io.tidemark.broker.sync.*</param>
                                 <param>io.tidemark.broker.simulation.*</param>
                             </targetTests>
                             <!-- These take seconds for each mutant. -->
                             <excludedTestClasses>
+                                <param>*LincheckTest</param>
                                 <param>*.ReplicatorTest</param>
                                 <param>*.SimulationTest</param>
                             </excludedTestClasses>

@@ -102,13 +102,14 @@ public final class TableMark {
      * Lets a store trust a copied row if it trusted the previous one, unless the row's broker may run without the plug-in: it has
      * stopped, or has gone back to a mark that it had passed.
      */
-    public synchronized void inheritTrust(long store) {
-        TableState copied = read();
-        boolean wentBack =
-                copied.store == followed.store && copied.version.mark < followed.markOn(copied.version.branch);
-        if (MarkRow.get(known, MarkRow.STORE) == store && !copied.has(TableState.STOPPED) && !wentBack) {
-            trust(store);
-        }
+    public void inheritTrust(long store) {
+        update(copied -> {
+            boolean wentBack =
+                    copied.store == followed.store && copied.version.mark < followed.markOn(copied.version.branch);
+            boolean inherits =
+                    MarkRow.get(known, MarkRow.STORE) == store && !copied.has(TableState.STOPPED) && !wentBack;
+            return inherits ? copied.with(copied.merged, store, copied.appliedRevision) : copied;
+        });
     }
 
     /** Rewrites the row unless its version, flags or resets have changed since it was read. Returns whether it did. */
