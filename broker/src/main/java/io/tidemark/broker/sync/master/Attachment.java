@@ -232,6 +232,7 @@ final class Attachment {
                 attach(stored, store.evidence(claim, origin.state, origin.logEnd));
             } catch (RuntimeException | Error e) {
                 // The next merge must start from what this one has left.
+                phase.interrupted();
                 mergeAgain();
                 throw e;
             }
@@ -292,8 +293,6 @@ final class Attachment {
             // the
             // messages must not take that for progress.
             List<Version> ancestors = lowered ? Collections.emptyList() : merge.ancestors(latest);
-            context.logger.info("attached " + role + " token=" + claim.token + " positions=" + copy.positions() + " "
-                    + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(environment.nanos() - startedNanos));
             phase = new Publishing(new Publisher(
                     context,
                     tidemark,
@@ -304,6 +303,8 @@ final class Attachment {
                     delays::toPublish,
                     evidence.log == Evidence.Log.OTHER && !store.hasOffsets()));
             status.setAttached(claim.token);
+            context.logger.info("attached " + role + " token=" + claim.token + " positions=" + copy.positions() + " "
+                    + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(environment.nanos() - startedNanos));
         }
     }
 
