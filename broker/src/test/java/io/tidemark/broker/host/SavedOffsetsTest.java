@@ -10,9 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +30,7 @@ class SavedOffsetsTest implements PluginLog {
     @TempDir
     Path store;
 
+    private final List<String> errors = new ArrayList<>();
     private long ids;
 
     /** Public, because RocketMQ serializes the manager itself. */
@@ -156,6 +160,126 @@ class SavedOffsetsTest implements PluginLog {
         assertThat(next.record.ranUnmerged()).isTrue();
     }
 
+    private String recordText() throws IOException {
+        return Files.readString(store.resolve("tidemark.started")).trim();
+    }
+
+    private void saveDelays(long offset) throws IOException {
+        if (Files.exists(delayFile())) {
+            Files.move(delayFile(), store.resolve("delayOffset.json.bak"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        Files.writeString(delayFile(), "{\"offsetTable\":{1:" + offset + "}}");
+    }
+
+    @Test
+    void theDigestIsPartOfTheFormatAndIgnoresNamesOutsideAscii() throws IOException {
+        StoreRecord record = new Run().record;
+
+        record.announce(Map.of(ROW, Map.of(0, 70L, 1, 5L), "orders@\u0080", Map.of(0, 1L)));
+
+        assertThat(recordText()).endsWith(" delivered=0 next=1241634666 changed=0");
+    }
+
+    @Test
+    void eachSaveIsCountedOnce() throws IOException {
+        Run run = new Run().save(40).save(50);
+        run.record.update();
+        assertThat(run.record.saves()).isEqualTo(2);
+        assertThat(recordText()).doesNotContain("next=");
+
+        run.save(70);
+
+        assertThat(new Run().record.saves()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, false", "19, true"})
+    void aDelayFileIsComparedWithTheLastOneThatWasPolled(long putBack, boolean replaced) throws IOException {
+        saveDelays(10);
+        Run run = new Run().save(40);
+        saveDelays(20);
+        run.record.update();
+        Files.writeString(delayFile(), "{ \"offsetTable\":{1:" + putBack + "}}");
+
+        assertThat(new Run().record.hasDelaysReplaced()).isEqualTo(replaced);
+    }
+
+    @Test
+    void aReplacedDelayFileStaysInDoubtUntilTidemarkHasItsOffsets() throws IOException {
+        saveDelays(20);
+        new Run().save(40);
+        saveDelays(10);
+        new Run().save(50);
+
+        Run again = new Run();
+        assertThat(again.record.isEdited()).isTrue();
+        again.record.trustDelays();
+        again.record.update();
+
+        assertThat(nextStart()).isEqualTo(StoreRecord.Source.RECORDED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "10, true"})
+    void aFailedStartExplainsOnlyAnEmptyDelayFile(long offset, boolean replaced) throws IOException {
+        saveDelays(20);
+        new Run().save(40);
+        Files.writeString(file(), "{\"offsetTable\":{}}");
+        saveDelays(offset);
+
+        assertThat(new Run().record.hasDelaysReplaced()).isEqualTo(replaced);
+    }
+
+    @Test
+    void theBackupsOfLostFilesAreTheBrokers() throws IOException {
+        saveDelays(10);
+        Run run = new Run().save(40).save(50);
+        saveDelays(20);
+        run.record.update();
+        Files.delete(file());
+        Files.delete(delayFile());
+        Run next = new Run();
+        assertThat(next.record.source()).isEqualTo(StoreRecord.Source.RECORDED);
+
+        saveDelays(30);
+        next.save(60).record.update();
+        Files.delete(file());
+        Files.delete(delayFile());
+
+        assertThat(nextStart()).isEqualTo(StoreRecord.Source.RECORDED);
+    }
+
+    @Test
+    void theRecordOfThePluginWithoutLineagesIsRecognized() throws IOException {
+        Files.writeString(store.resolve("tidemark.started"), "The Tidemark plug-in compares this file's time.");
+
+        assertThat(nextStart()).isEqualTo(StoreRecord.Source.UNVERSIONED);
+    }
+
+    @Test
+    void aRecordThatCannotBeWrittenIsReportedOnceAndStopsNoSave() throws IOException {
+        Run run = new Run();
+        Path record = store.resolve("tidemark.started");
+        Files.delete(record);
+        Files.createDirectory(record);
+
+        run.save(40).save(7_070);
+
+        assertThat(Files.readString(file())).contains(":7070");
+        assertThat(run.record.isFailing()).isTrue();
+        assertThat(errors).singleElement().asString().startsWith("cannot record");
+        errors.clear();
+        Files.delete(record);
+        run.record.recordTopicDeleted(9);
+        assertThat(run.record.isFailing()).isFalse();
+        assertThat(recordText()).contains(" deleted=9 ");
+    }
+
+    @AfterEach
+    void noErrorIsLogged() {
+        assertThat(errors).isEmpty();
+    }
+
     @Test
     void aCopyIsReportedOnce() throws IOException {
         Run run = new Run().save(40);
@@ -176,6 +300,6 @@ class SavedOffsetsTest implements PluginLog {
 
     @Override
     public void error(String message, Throwable cause) {
-        throw new AssertionError(message, cause);
+        errors.add(message);
     }
 }

@@ -43,7 +43,8 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:19               | 100  | 150    | moved         | 150 outdated
             SAME      | 2:19               | 100  | 200    | moved         | 150 forks sent outdated
             SAME      | 2:19               | 120  | 100    | moved         | 150 stamp forks sent outdated
-            SAME      | 2:19               | 100  | 200    | observer      | 100 forks outdated retained
+            SAME      | 2:19               | 100  | 200    | observer      | 100 forks outdated retained observed=100,100
+            SAME      | 2:19               | 100  | 200    | observer moved | 150 forks sent outdated observed=100,0
             SAME      | 2:19               | 100  |        | -             | -1
             SAME      | 2:19 same          | 100  |        | -             | 100 sent
             SAME      | 2:19 unmerged      | 100  |        | -             | 100 stamp forks sent
@@ -134,6 +135,7 @@ class MergeRulesTest extends RulesFixture {
                 + " declined".repeat(merge.report.declined)
                 + " dropped".repeat(merge.report.droppedChanges)
                 + " retained"
-                        .repeat(context.inbox.retained.supersede(row -> true).size());
+                        .repeat(context.inbox.retained.supersede(row -> true).size())
+ + (merge.report.observed == 0 ? "" : " observed=" + merge.report.observed + "," + merge.report.observedUnmoved);
     }
 }
