@@ -26,6 +26,31 @@ final class ConfigFile implements SavedFile {
     private String backupStamp;
     private long digest;
 
+    /**
+     * Tells whether a JSON object is complete. A name can have braces, and an operator's comment can have a lone quote, so the braces are
+     * counted both with and without those in strings.
+     */
+    private static final class Braces {
+        private long open;
+        private long openOutsideStrings;
+        private boolean hasClosed;
+        private boolean inString;
+        private boolean escaped;
+
+        void add(byte next) {
+            int change = next == '{' ? 1 : next == '}' ? -1 : 0;
+            open += change;
+            openOutsideStrings += inString ? 0 : change;
+            hasClosed |= change < 0;
+            inString ^= next == '"' && !escaped;
+            escaped = next == '\\' && !escaped;
+        }
+
+        boolean areClosed() {
+            return hasClosed && Math.min(open, openOutsideStrings) <= 0;
+        }
+    }
+
     /** @param forcesSaves whether to force each save to disk */
     ConfigFile(Path path, boolean forcesSaves) throws IOException {
         this.path = path;
@@ -109,18 +134,16 @@ final class ConfigFile implements SavedFile {
      */
     private static long digest(Path file, boolean force) throws IOException {
         CRC32 crc = new CRC32();
-        long opened = 0;
-        long closed = 0;
+        Braces braces = new Braces();
         try (FileChannel channel = FileChannel.open(file)) {
             byte[] bytes = new byte[BUFFER_BYTES];
             for (int n = 0; n >= 0; n = channel.read(ByteBuffer.wrap(bytes))) {
                 crc.update(bytes, 0, n);
                 for (int i = 0; i < n; i++) {
-                    opened += bytes[i] == '{' ? 1 : 0;
-                    closed += bytes[i] == '}' ? 1 : 0;
+                    braces.add(bytes[i]);
                 }
             }
-            if (closed == 0 || closed < opened) {
+            if (!braces.areClosed()) {
                 return MISSING;
             }
             if (force) {
