@@ -3,6 +3,7 @@ package io.tidemark.broker.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.StoreRecord;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.io.IOException;
@@ -273,6 +274,33 @@ class SavedOffsetsTest implements PluginLog {
         run.record.recordTopicDeleted(9);
         assertThat(run.record.isFailing()).isFalse();
         assertThat(recordText()).contains(" deleted=9 ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders@a{b", "orders@a\"{b", "orders@{\\"})
+    void anEditWinsWhateverTheNamesContain(String name) throws IOException {
+        Run run = new Run();
+        run.table.put(name, new ConcurrentHashMap<>(Map.of(0, 1L)));
+        run.save(40).save(7_070).record.update();
+        Files.writeString(file(), Files.readString(file()).replace(":7070", ":20"));
+
+        assertThat(new Run().record.isEdited()).isTrue();
+    }
+
+    @Test
+    void aRecordThatCouldNotBeWrittenCountsAsOlderThanTidemarks() throws IOException {
+        Run run = new Run().save(40);
+        run.record.update();
+        Path record = store.resolve("tidemark.started");
+        Path stale = Files.move(record, store.resolve("stale"));
+        Files.createDirectory(record);
+        run.record.recordSave(0);
+        Lineage published = Lineage.parse(
+                "1 cluster=east store=%d:%d seen=0 pop=0 log= table=".formatted(run.record.id(), run.record.saves()));
+        Files.move(stale, record, StandardCopyOption.REPLACE_EXISTING);
+        errors.clear();
+
+        assertThat(new Run().record.isOlderThan(published)).isTrue();
     }
 
     @AfterEach

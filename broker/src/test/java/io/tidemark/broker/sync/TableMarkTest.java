@@ -107,7 +107,8 @@ class TableMarkTest {
         assertThat(state.has(TableState.WAS_REPLACED)).isEqualTo(!trusted);
         assertThat(state.stamps.of(0) == 5).isEqualTo(trusted);
         assertThat(state.lastReset.branch).isEqualTo(trusted ? 1 : 2);
-        assertThat(IntStream.range(0, 32).filter(bucket -> state.has(TableState.resetFlag(bucket)))).containsExactly(3);
+        assertThat(IntStream.range(0, 32).filter(bucket -> state.has(TableState.resetFlag(bucket))))
+                .containsExactly(3);
     }
 
     @Test

@@ -53,7 +53,7 @@ public final class StoreRecord {
     private volatile boolean ranUnmerged;
 
     private volatile long id;
-    /** The number of times that the broker has saved its offsets or has stopped, as far as the record on disk shows. */
+    /** The number of times that the broker has saved its offsets or has stopped. It grows only after the attempt to record that. */
     private volatile long saves;
     /** The value of {@link #saves} at the start; the maximum once this process has written to Tidemark. */
     private volatile long savesAtStart;
@@ -314,7 +314,7 @@ public final class StoreRecord {
     private void report(IOException e) {
         if (!failing) {
             failing = true;
-            logger.error("cannot record the broker's saved offsets; after a crash it will keep its own offsets", e);
+            logger.error("cannot record the broker's saved offsets; after a restart it will keep its own offsets", e);
         }
     }
 
@@ -332,11 +332,12 @@ public final class StoreRecord {
             if (!written.equals(text)) {
                 files.writeRecord(text);
                 written = text;
-                saves = newSaves;
                 failing = false;
             }
         } catch (IOException e) {
             report(e);
         }
+        // If the write has failed, the count in Tidemark will show that the record is outdated.
+        saves = newSaves;
     }
 }

@@ -136,6 +136,8 @@ class MergeRulesTest extends RulesFixture {
                 + " dropped".repeat(merge.report.droppedChanges)
                 + " retained"
                         .repeat(context.inbox.retained.supersede(row -> true).size())
- + (merge.report.observed == 0 ? "" : " observed=" + merge.report.observed + "," + merge.report.observedUnmoved);
+                + (merge.report.observed == 0
+                        ? ""
+                        : " observed=" + merge.report.observed + "," + merge.report.observedUnmoved);
     }
 }
