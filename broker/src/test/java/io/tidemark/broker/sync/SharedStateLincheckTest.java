@@ -14,6 +14,7 @@ import io.tidemark.broker.sync.term.ServedOffsets;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Tidemark;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
@@ -86,7 +87,7 @@ class SharedStateLincheckTest {
 
         @Operation
         public void finishLookUp() {
-            lookUp.get().run();
+            Objects.requireNonNull(lookUp.get()).run();
         }
 
         @Operation

@@ -23,6 +23,8 @@ public final class Comparison {
     }
 
     /**
+     * Returns the facts of one position.
+     *
      * @param stored null if Tidemark lacks the row
      * @param byOthers whether others than a master may have changed Tidemark's position, which renews no stamp
      */

@@ -38,5 +38,6 @@ public enum Fact {
     RETRY,
     OVERFLOWED;
 
+    @SuppressWarnings("EnumOrdinal") // The bits are never stored.
     final int bit = 1 << ordinal();
 }

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The plug-in's record of what the broker has saved in this store. It shows whether the offsets that the broker loaded are
@@ -131,12 +132,16 @@ public final class StoreRecord {
             source = unversioned ? Source.UNVERSIONED : Source.UNKNOWN;
         } else {
             id = field.applyAsLong("id");
-            saves = field.applyAsLong("saves");
+            boolean isAnnounced = fields.containsKey("next") && field.applyAsLong("next") == digest(loaded);
+            saves = field.applyAsLong("saves") + (isAnnounced ? 1 : 0);
             savedMark = field.applyAsLong("mark");
             offsetFile.set(field.applyAsLong("file"), field.applyAsLong("backup"));
             delayFile.set(field.applyAsLong("delayFile"), field.applyAsLong("delayBackup"));
             topicDeletedPosition = Math.min(field.applyAsLong("deleted"), logEnd);
-            boolean savedOffsets = recognizesOffsets(loaded, field.applyAsLong("next"), field.applyAsLong("changed"));
+            if (isAnnounced) {
+                offsetFile.adoptLoaded();
+            }
+            boolean savedOffsets = isAnnounced || isLastRecordedFile(fields.get("changed"));
             doubtsDelays = !recognizesDelays(fields.getOrDefault("delivered", Long.MAX_VALUE));
             delaysReplaced = doubtsDelays && (savedOffsets || files.savedDeliveries() > 0);
             edited = !savedOffsets || doubtsDelays || MarkRow.get(loaded.get(TableMark.ROW), MarkRow.MARK) < savedMark;
@@ -165,15 +170,10 @@ public final class StoreRecord {
     }
 
     /** After an announcement, the last recorded file counts only while it is untouched. Otherwise it was put back. */
-    private boolean recognizesOffsets(Map<String, ? extends Map<Integer, Long>> loaded, long announced, long changed) {
-        if (announced != 0 && announced == digest(loaded)) {
-            offsetFile.adoptLoaded();
-            saves++;
-            return true;
-        }
+    private boolean isLastRecordedFile(@Nullable Long changed) {
         SavedFile file = files.offsetFile();
         return offsetFile.includeLoaded()
-                && (announced == 0 || file.loadedDigest() == SavedFile.MISSING || file.changeTime() == changed);
+                && (changed == null || file.loadedDigest() == SavedFile.MISSING || file.changeTime() == changed);
     }
 
     private boolean recognizesDelays(long delivered) {

@@ -332,7 +332,7 @@ final class Attachment {
         }
     }
 
-    /** The phases that have a publisher. */
+    /** A phase with a publisher. */
     private abstract class Attached implements Phase {
         final Publisher publisher;
 

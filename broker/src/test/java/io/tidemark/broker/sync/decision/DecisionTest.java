@@ -59,12 +59,13 @@ class DecisionTest {
     @Test
     void everyInputMeetsTheRuleThatThePageGives() throws IOException {
         Line[] lines = documented().toArray(Line[]::new);
+        Rule[] rules = Stream.of(lines).map(line -> Rule.valueOf(line.rule)).toArray(Rule[]::new);
         for (int facts = 0; facts < 1 << Fact.values().length; facts++) {
             int first = 0;
             while (!lines[first].appliesTo(facts)) {
                 first++;
             }
-            if (Rule.first(facts).ordinal() != first) {
+            if (Rule.first(facts) != rules[first]) {
                 assertThat(Rule.first(facts))
                         .as("facts %s", Integer.toBinaryString(facts))
                         .hasToString(lines[first].rule);
