@@ -9,6 +9,8 @@
     </appender>
     <!-- The logger of broker.log. -->
     <logger name="RocketmqBroker" level="INFO"/>
+    <!-- A master that loses its role during a check of transactions logs the same error in a loop for a minute. -->
+    <logger name="RocketmqTransaction" level="OFF"/>
     <root level="${rocketmq.log.level:-OFF}">
         <appender-ref ref="CONSOLE"/>
     </root>
