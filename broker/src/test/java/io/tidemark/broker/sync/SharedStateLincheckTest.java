@@ -17,8 +17,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jetbrains.lincheck.datastructures.BooleanGen;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
+import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.Validate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -91,7 +93,7 @@ class SharedStateLincheckTest {
         }
 
         @Operation
-        public void update(boolean opens) {
+        public void update(@Param(gen = BooleanGen.class) boolean opens) {
             gate.update(opens ? Gate.Mode.OPEN : Gate.Mode.CLOSED, 0);
         }
 
@@ -158,7 +160,7 @@ class SharedStateLincheckTest {
         }
 
         @Operation
-        public void copy(boolean ofStoppedMaster) {
+        public void copy(@Param(gen = BooleanGen.class) boolean ofStoppedMaster) {
             broker.table.put(
                     TableMark.ROW, Map.of(0, 50L, 2, 2L, 3, 50L, 4, 2L, 5, ofStoppedMaster ? TableState.STOPPED : 0));
         }
@@ -251,7 +253,7 @@ class SharedStateLincheckTest {
         }
 
         @Operation
-        public void receive(boolean isAheadOfLog) {
+        public void receive(@Param(gen = BooleanGen.class) boolean isAheadOfLog) {
             standby.receive(isAheadOfLog ? ahead : proven, false);
         }
 
