@@ -132,7 +132,7 @@ class SharedStateLincheckTest {
 
         @Override
         public Watch watch(Tidemark connection, long since) {
-            throw new UnsupportedOperationException();
+            throw new AssertionError("no operation attaches to Tidemark");
         }
     }
 
