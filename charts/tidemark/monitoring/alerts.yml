@@ -56,7 +56,7 @@ groups:
 
       - record: tidemark:held_broker_alerts
         expr: >-
-          0 * max without (alertstate) (ALERTS{alertname=~"TidemarkBroker.*", alertstate="firing"})
+          0 * max without (alertstate) (ALERTS{alertname=~"TidemarkBroker.*|TidemarkRunningGroupsOmitted", alertstate="firing"})
           and on (job, namespace) max by (job, namespace) (tidemark:settled) == 0
 
       - record: tidemark:held_group_alerts
@@ -326,7 +326,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Group {{ $labels.group }} is stalled in {{ $labels.job }}'
-          description: 'Its consumers are running or hidden by a proxy, but the offset of a queue does not move. "tidemark groups describe GROUP --status stalled" names the queue.'
+          description: 'Its consumers are running or hidden by a proxy, but leave messages unread. "tidemark groups describe GROUP --status stalled" names the queue and any known cause.'
           runbook: docs/operating/alerts.md#tidemarkgroupstalled
 
       - alert: TidemarkGroupStopped
@@ -384,3 +384,43 @@ groups:
           summary: '{{ if $value }}{{ $value | humanize }} messages{{ else }}Messages{{ end }} expired before group {{ $labels.group }} read them in {{ $labels.job }}'
           description: 'The broker has deleted them. "tidemark groups describe GROUP" names the queues. If the messages are needed, producers must send them again.'
           runbook: docs/operating/alerts.md#tidemarkgroupmessagesexpired
+
+      - alert: TidemarkGroupOverLagLimit
+        # The limits come from the nodes' setting groupLagLimits.
+        expr: >-
+          max by (job, namespace, group) (
+          (tidemark_group_lag_messages > tidemark_group_lag_limit_messages or tidemark_group_lag_seconds > tidemark_group_lag_limit_seconds)
+          and on (job, namespace, instance) tidemark_ready == 1)
+          or on (job, namespace, group) tidemark:held_group_alerts{alertname="TidemarkGroupOverLagLimit"}
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Group {{ $labels.group }} is over its lag limit in {{ $labels.job }}'
+          description: '"tidemark groups describe GROUP" shows the lag, and whether the group catches up.'
+          runbook: docs/operating/alerts.md#tidemarkgroupoverlaglimit
+
+      - alert: TidemarkGroupResetLost
+        expr: >-
+          max by (job, namespace, group) (
+          tidemark_group_cause{cause="reset-lost"} and on (job, namespace, instance) tidemark_ready == 1)
+          or on (job, namespace, group) tidemark:held_group_alerts{alertname="TidemarkGroupResetLost"}
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Group {{ $labels.group }} has ignored a reset in {{ $labels.job }}'
+          description: 'Stop its consumers, and reset it again.'
+          runbook: docs/operating/alerts.md#tidemarkgroupresetlost
+
+      - alert: TidemarkRunningGroupsOmitted
+        expr: >-
+          max by (job, namespace) (tidemark_groups_omitted_running and on (job, namespace, instance) tidemark_ready == 1) > 0
+          or on (job, namespace) tidemark:held_broker_alerts{alertname="TidemarkRunningGroupsOmitted"}
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Running groups have no metrics in {{ $labels.job }}'
+          description: 'They cannot raise alerts. Raise groupMetricsMax, or leave other groups out with groupMetricsExclude.'
+          runbook: docs/operating/alerts.md#tidemarkrunninggroupsomitted

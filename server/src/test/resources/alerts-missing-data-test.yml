@@ -71,6 +71,12 @@ tests:
         values: '90000x14 stale _x29 0x20'
       - series: 'tidemark_group_expired_messages{job="tidemark", namespace="a", instance="n1", group="billing"}'
         values: '500x14 stale _x29 0x20'
+      - series: 'tidemark_group_lag_limit_seconds{job="tidemark", namespace="a", instance="n1", group="billing"}'
+        values: '600x14 stale _x29 600x20'
+      - series: 'tidemark_group_cause{job="tidemark", namespace="a", instance="n1", group="billing", cause="reset-lost"}'
+        values: '1x14 stale'
+      - series: 'tidemark_groups_omitted_running{job="tidemark", namespace="a", instance="n1"}'
+        values: '500x14 stale _x29 0x20'
       - series: 'tidemark_table_hash{job="tidemark", namespace="a", instance="n2"}'
         values: '2x14 stale _x29 2x20'
       - series: 'tidemark_applied_index{job="tidemark", namespace="a", instance="n2"}'
@@ -122,6 +128,9 @@ tests:
           - {labels: '{alertname="TidemarkGroupDeadLetters"}', value: 1}
           - {labels: '{alertname="TidemarkGroupFarBehind"}', value: 1}
           - {labels: '{alertname="TidemarkGroupMessagesExpired"}', value: 1}
+          - {labels: '{alertname="TidemarkGroupOverLagLimit"}', value: 1}
+          - {labels: '{alertname="TidemarkGroupResetLost"}', value: 1}
+          - {labels: '{alertname="TidemarkRunningGroupsOmitted"}', value: 1}
       - expr: 'count by (alertname) (ALERTS_FOR_STATE{job="tidemark", namespace="a"} == 15 * 60)'
         eval_time: 39m
         exp_samples:

@@ -379,7 +379,7 @@ tests:
           - exp_labels: {severity: warning, job: tidemark, group: billing}
             exp_annotations:
               summary: 'Group billing is stalled in tidemark'
-              description: 'Its consumers are running or hidden by a proxy, but the offset of a queue does not move. "tidemark groups describe GROUP --status stalled" names the queue.'
+              description: 'Its consumers are running or hidden by a proxy, but leave messages unread. "tidemark groups describe GROUP --status stalled" names the queue and any known cause.'
               runbook: docs/operating/alerts.md#tidemarkgroupstalled
       - alertname: TidemarkGroupStalled
         eval_time: 6m
@@ -477,6 +477,36 @@ tests:
               summary: '500 messages expired before group audit read them in tidemark'
               description: 'The broker has deleted them. "tidemark groups describe GROUP" names the queues. If the messages are needed, producers must send them again.'
               runbook: docs/operating/alerts.md#tidemarkgroupmessagesexpired
+
+  - name: each group has its own lag limit
+    interval: 1m
+    input_series:
+      - series: 'tidemark_ready{job="tidemark", instance="n1"}'
+        values: '1x6'
+      - series: 'tidemark_group_lag_messages{job="tidemark", instance="n1", group="billing"}'
+        values: '0+400x6'
+      - series: 'tidemark_group_lag_limit_messages{job="tidemark", instance="n1", group="billing"}'
+        values: '1000x6'
+      - series: 'tidemark_group_lag_messages{job="tidemark", instance="n1", group="archive"}'
+        values: '90000x6'
+      - series: 'tidemark_group_lag_seconds{job="tidemark", instance="n1", group="archive"}'
+        values: '400x6'
+      - series: 'tidemark_group_lag_limit_seconds{job="tidemark", instance="n1", group="archive"}'
+        values: '7200x6'
+      - series: 'tidemark_group_lag_seconds{job="tidemark", instance="n1", group="alarms"}'
+        values: '400x6'
+      - series: 'tidemark_group_lag_limit_seconds{job="tidemark", instance="n1", group="alarms"}'
+        values: '300x6'
+    promql_expr_test:
+      - expr: 'count by (group) (ALERTS{alertname="TidemarkGroupOverLagLimit", alertstate="firing"})'
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{group="alarms"}', value: 1}
+      - expr: 'count by (group) (ALERTS{alertname="TidemarkGroupOverLagLimit", alertstate="firing"})'
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{group="alarms"}', value: 1}
+          - {labels: '{group="billing"}', value: 1}
 
   - name: a held alert does not quote a value
     interval: 1m

@@ -55,6 +55,9 @@ class GroupLagTest {
                         "w\u202e1",
                         "10.0.0.9:5000",
                         null,
+                        null,
+                        70L,
+                        69L,
                         null));
         node.serves(
                 RequestCode.DESCRIBE_GROUP_LAG, request -> new GroupLagBody(BILLING, positions, Map.of(), "").encode());
@@ -68,9 +71,9 @@ class GroupLagTest {
         reportsLag();
 
         assertThat(node.run("groups list -o csv").out()).isEqualTo("""
-                group,topics,positions,brokers,moved,committed,status,lag,lagMillis,consumers,deadLetters,deadLettersPerMinute,expired,unknownMillis,causes,stranded
-                audit,1,1,1,,,IDLE,,,,,,,,,
-                billing,1,2,1,2026-01-01T00:00:00Z,2026-01-01T00:00:00Z,STALLED,900,725000,,,,,,,
+                group,topics,positions,brokers,moved,committed,status,lag,lagMillis,consumers,deadLetters,deadLettersPerMinute,expired,unknownMillis,causes,stranded,uncommitted,inPerSecond,outPerSecond,catchUpMillis
+                audit,1,1,1,,,IDLE,,,,,,,,,,,,,
+                billing,1,2,1,2026-01-01T00:00:00Z,2026-01-01T00:00:00Z,STALLED,900,725000,,,,,,,,,,,
                 """);
         assertThat(node.run("groups list --status stalled,stopped").rows())
                 .hasSize(2)
@@ -100,7 +103,11 @@ class GroupLagTest {
                 perMinute,
                 0L,
                 null,
-                null);
+                null,
+                null,
+                12.5,
+                250.0,
+                90_000L);
     }
 
     @Test
@@ -127,7 +134,8 @@ class GroupLagTest {
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());
 
         assertThat(node.run("groups describe billing").err())
-                .contains("is OK, but dead letters", "200 messages, lately 40 per minute", "orders queue 2 (lag 20)");
+                .contains("is OK, but dead letters", "200 messages, lately 40 per minute", "orders queue 2 (lag 20)")
+                .contains("12.5 in, 250 out. At these rates, it catches up in 1m30s.");
     }
 
     @Test
@@ -159,6 +167,7 @@ class GroupLagTest {
                 .contains(
                         "billing is STALLED, with a lag of 900 messages and 12m5s.",
                         "consumer w\\u202e1 at 10.0.0.9:5000",
+                        "repeats the 69 messages after it, up to offset 169",
                         "offsets reset --group billing --topic orders --queue 1 --to-offset 101");
         assertThat(node.run("groups describe billing --status ok").rows()).hasSize(2);
         assertThat(node.run("offsets get --group billing").rows())
@@ -191,8 +200,29 @@ class GroupLagTest {
     private void reportsQueue(long offset, boolean held, GroupStatus status, @Nullable String cause) {
         Long stranded = "removed-queue".equals(cause) ? Long.valueOf(4) : null;
         List<GroupLagBody.Position> queue = List.of(new GroupLagBody.Position(
-                "", "orders", 1, offset, held, TIME, status, 0L, 10L, 4L, 1L, 1L, null, null, 1L, 0L, "w", null, cause,
-                stranded));
+                "",
+                "orders",
+                1,
+                offset,
+                held,
+                TIME,
+                status,
+                0L,
+                10L,
+                4L,
+                1L,
+                1L,
+                null,
+                null,
+                1L,
+                0L,
+                "w",
+                null,
+                cause,
+                stranded,
+                null,
+                null,
+                "mixed-filters".equals(cause) ? List.of("A", "B\n") : null));
         GroupLagBody body = new GroupLagBody(
                 BILLING, offset < 0 ? List.of() : queue, Map.of(), "", 0, offset < 0 ? queue : List.of());
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());
@@ -206,6 +236,12 @@ class GroupLagTest {
         "6, STALLED, reset-waiting, the consumer w has not continued from offset 6",
         "6, IDLE, unsubscribed, offsets delete --group billing --topic orders --all-brokers",
         "6, IDLE, removed-queue, 4 unread messages in removed queues (orders queue 1)",
+        "6, STALLED, mixed-filters, different filters: 'A' and 'B\\n'",
+        "-1, STALLED, group-missing, does not exist on the default broker",
+        "6, STOPPED, paused, is paused on the default broker",
+        "6, STOPPED, read-forbidden, may not read orders",
+        "6, IDLE, broadcasting, now broadcast",
+        "6, OK, reset-lost, A reset was lost in orders queue 1",
         "6, STALLED, from-a-newer-node, billing is STALLED"
     })
     void describeExplainsACauseAndOffersNoSkip(long offset, GroupStatus status, String cause, String note) {
@@ -223,5 +259,24 @@ class GroupLagTest {
         assertThat(node.run("groups describe billing").err())
                 .contains("A reset is waiting")
                 .doesNotContain("--to-offset");
+    }
+
+    @Test
+    void aStallWhoseMessageIsNotKnownToBlockGetsNoSkip() {
+        reportsQueue(6, false, GroupStatus.STALLED, null);
+
+        assertThat(node.run("groups describe billing").err())
+                .contains("waits at offset 6")
+                .doesNotContain("--to-offset");
+    }
+
+    @Test
+    void aSkipsPlanCountsTheReadMessagesThatItRepeats() {
+        reportsLag();
+        node.lists(new Broker(TableNode.BROKER, true, true, node.address(), 1, false, 41, 0, 0, 0));
+
+        assertThat(node.run("offsets reset -g billing -t orders --queue 1 --to-offset 101")
+                        .err())
+                .contains("skips 1 message", "have read 69 messages after the new offsets");
     }
 }

@@ -65,6 +65,9 @@ class ResetPickupTest {
                 "app\n1",
                 "127.0.0.1:5",
                 null,
+                null,
+                null,
+                null,
                 null);
     }
 

@@ -50,4 +50,16 @@ public sealed interface GroupLag permits Results.Group {
 
     /** Returns the number of unread messages in queues that are not readable, or empty if none are known. */
     Optional<Long> stranded();
+
+    /** Returns how many messages of the lag have been read but not committed, or empty if none are known to be. */
+    Optional<Long> uncommitted();
+
+    /** Returns the messages per second that entered all of the group's queues in the last 30 to 60 s, if that is known. */
+    Optional<Double> inPerSecond();
+
+    /** Returns the messages per second that the group read in that time, if that is known. */
+    Optional<Double> outPerSecond();
+
+    /** Returns the time until no message is unread at those rates. Empty if they are unknown, or the group does not catch up. */
+    Optional<Duration> catchUpTime();
 }

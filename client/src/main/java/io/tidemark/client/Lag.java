@@ -129,7 +129,11 @@ public final class Lag {
                 Optional.ofNullable(group.deadLetters()),
                 Optional.ofNullable(group.deadLettersPerMinute()),
                 Collections.unmodifiableMap(Objects.requireNonNullElse(group.causes(), Map.of())),
-                Optional.ofNullable(group.stranded()));
+                Optional.ofNullable(group.stranded()),
+                Optional.ofNullable(group.uncommitted()),
+                Optional.ofNullable(group.inPerSecond()),
+                Optional.ofNullable(group.outPerSecond()),
+                duration(group.catchUpMillis()));
     }
 
     private static PositionLag position(String group, GroupLagBody.Position at) {
@@ -151,7 +155,10 @@ public final class Lag {
                 Optional.ofNullable(at.client()),
                 Optional.ofNullable(at.clientAddress()),
                 Optional.ofNullable(at.cause()),
-                Optional.ofNullable(at.stranded()));
+                Optional.ofNullable(at.stranded()),
+                Optional.ofNullable(at.uncommitted()),
+                Optional.ofNullable(at.skipRepeats()),
+                List.copyOf(Objects.requireNonNullElse(at.filters(), List.of())));
     }
 
     private static Optional<Duration> duration(@Nullable Long millis) {

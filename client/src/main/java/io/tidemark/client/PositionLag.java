@@ -4,6 +4,7 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** One position's status and lag. A value that comes from the broker is empty without a recent report. */
@@ -61,11 +62,23 @@ public sealed interface PositionLag permits Results.QueueLag {
     Optional<String> clientAddress();
 
     /**
-     * Returns why messages wait, if that is known: {@code mixed-subscriptions}, {@code duplicate-client-ids},
-     * {@code never-read}, {@code reset-waiting}, {@code unsubscribed} or {@code removed-queue}. Newer nodes may add causes.
+     * Returns why the group does not read its messages, if that is known, such as {@code mixed-filters} or {@code paused}.
+     * docs/using/lag.md lists the causes. Newer nodes may add more.
      */
     Optional<String> cause();
 
     /** Returns the number of unread messages if the queue is not readable and has any. They are not in {@link #lag}. */
     Optional<Long> stranded();
+
+    /** Returns how many messages of the lag have been read but not committed, or empty if none are known to be. */
+    Optional<Long> uncommitted();
+
+    /**
+     * Returns the most messages that a skip of the waiting message would make the consumer process again. Empty unless that
+     * message is known to be what blocks the queue.
+     */
+    Optional<Long> skipRepeats();
+
+    /** Returns the different filters of the topic's consumers, or an empty list if they agree. The consumers chose these texts. */
+    List<String> filters();
 }

@@ -81,7 +81,11 @@ final class Results {
             Optional<Long> deadLetters,
             Optional<Long> deadLettersPerMinute,
             Map<String, List<String>> causes,
-            Optional<Long> stranded)
+            Optional<Long> stranded,
+            Optional<Long> uncommitted,
+            Optional<Double> inPerSecond,
+            Optional<Double> outPerSecond,
+            Optional<Duration> catchUpTime)
             implements GroupLag {}
 
     record QueueLag(
@@ -102,7 +106,10 @@ final class Results {
             Optional<String> client,
             Optional<String> clientAddress,
             Optional<String> cause,
-            Optional<Long> stranded)
+            Optional<Long> stranded,
+            Optional<Long> uncommitted,
+            Optional<Long> skipRepeats,
+            List<String> filters)
             implements PositionLag {}
 
     record GroupPositions(

@@ -125,7 +125,7 @@ final class NodeProcess {
         NodeHealth health = new NodeHealth(store);
         try (LogFileWatch logFiles = new LogFileWatch(troubles);
                 LogWriter logWriter = new LogWriter();
-                Lag lag = new Lag(store, settings.groupMetricsMax(), settings.groupTopicMetrics());
+                Lag lag = new Lag(store, settings.meteredGroups());
                 NodeMetrics metrics = new NodeMetrics(settings.slowCommit());
                 RemotingListener listener = RemotingListener.start(
                         settings.listen(),

@@ -6,6 +6,7 @@ import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.AdminCommand;
 import io.tidemark.broker.wire.AdminCommand.Kind;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,13 @@ final class AdminCommits {
 
     private final Supplier<Map<String, ? extends Map<Integer, Long>>> table;
 
-    AdminCommits(Supplier<Map<String, ? extends Map<Integer, Long>>> table) {
+    private final Function<String, Map<Integer, Long>> pulled;
+
+    /** @param pulled returns how far a row's consumers have pulled, by queue id */
+    AdminCommits(
+            Supplier<Map<String, ? extends Map<Integer, Long>>> table, Function<String, Map<Integer, Long>> pulled) {
         this.table = table;
+        this.pulled = pulled;
     }
 
     static String cloneReason(String source) {
@@ -50,8 +56,17 @@ final class AdminCommits {
                 && offset <= Math.max(0, offset(RowNames.of(RowNames.topic(row), source), queueId))) {
             return session.continued(Kind.CLONE, group, cloneReason(source), singleton(position));
         }
-        return !namesBroker && offset < offset(row, queueId)
-                ? session.continued(Kind.RESET, row, RESET, singleton(position))
-                : null;
+        long stored = offset(row, queueId);
+        boolean isReset = (!namesBroker && offset < stored)
+                || (!session.isConsumer()
+                        && stored >= 0
+                        && isOperatorsMove(source.equals(group), row, queueId, stored, offset));
+        return isReset ? session.continued(Kind.RESET, row, RESET, singleton(position)) : null;
+    }
+
+    /** Recognizes {@code updateConsumeOffset}. A program that commits for its consumers only confirms what they have pulled. */
+    private boolean isOperatorsMove(boolean hasReadProgress, String row, int queueId, long stored, long offset) {
+        long pulledTo = pulled.apply(row).getOrDefault(queueId, -1L);
+        return offset < stored || (offset > stored && (hasReadProgress || (pulledTo >= 0 && offset > pulledTo)));
     }
 }

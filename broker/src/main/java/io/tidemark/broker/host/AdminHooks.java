@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Collections.emptyMap;
 import static java.util.Collections.singletonMap;
 
+import io.tidemark.broker.lag.SentResets;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.AdminChanges;
@@ -35,13 +36,20 @@ final class AdminHooks {
     private final BrokerController controller;
     private final Replicator replicator;
     private final BrokerOffsets offsets;
+    private final ResetHooks sentResets;
     private final AdminCommits commits;
 
-    AdminHooks(BrokerController controller, Replicator replicator, BrokerOffsets offsets) {
+    AdminHooks(
+            BrokerController controller,
+            Replicator replicator,
+            BrokerOffsets offsets,
+            ResetHooks sentResets,
+            PullOffsets pulls) {
         this.controller = controller;
         this.replicator = replicator;
         this.offsets = offsets;
-        this.commits = new AdminCommits(offsets::rows);
+        this.sentResets = sentResets;
+        this.commits = new AdminCommits(offsets::rows, pulls::of);
     }
 
     @Nullable
@@ -140,6 +148,11 @@ final class AdminHooks {
             if (!targets.isEmpty() && (serverSide || followsClientSideResets(group))) {
                 replicator.resetsInFlight().add(command, row, serverSide, before, targets);
             }
+            sentResets.sent(
+                    row,
+                    before,
+                    targets,
+                    serverSide ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.ONLY_SENT);
             request.set(command, row, before, moved);
             if (Exchange.succeeded(response) && offsets.rows().containsKey(row)) {
                 replicator.reset(row);

@@ -39,6 +39,8 @@ final class AdminSession {
     /** Whether the connection has sent a request with which RocketMQ's admin commands prepare their commits. */
     private volatile boolean prepared;
 
+    private volatile boolean consumer;
+
     /** The group whose progress was read last, or "". */
     private String inspectedGroup = "";
 
@@ -92,6 +94,15 @@ final class AdminSession {
         return remote instanceof InetSocketAddress && !((InetSocketAddress) remote).isUnresolved()
                 ? ((InetSocketAddress) remote).getAddress().getHostAddress()
                 : "unknown";
+    }
+
+    /** Notes that the connection has asked where to resume a queue, as consumers and proxies do, and admin tools do not. */
+    void markAsConsumer() {
+        consumer = true;
+    }
+
+    boolean isConsumer() {
+        return consumer;
     }
 
     void prepare() {

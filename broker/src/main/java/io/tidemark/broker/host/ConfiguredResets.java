@@ -31,7 +31,7 @@ final class ConfiguredResets implements ConsumerResets {
         this.listener = listener;
     }
 
-    private boolean usesServerSide() {
+    boolean usesServerSide() {
         return useServerSide != null && (Boolean) useServerSide.get();
     }
 

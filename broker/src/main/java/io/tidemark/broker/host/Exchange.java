@@ -8,7 +8,6 @@ import io.tidemark.broker.sync.table.RowNames;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.regex.Pattern;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +17,7 @@ final class Exchange {
     static final int SUCCESS = 0;
     static final int SYSTEM_ERROR = 1;
 
-    private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
+    private static final int DIGITS_MAX = 18;
 
     final ChannelHandlerContext connection;
     final RemotingCommand request;
@@ -139,7 +138,17 @@ final class Exchange {
     /** Returns a numeric ext field, or -1 if the request lacks it or it is not a number. */
     long number(String name) {
         String value = field(name);
-        return NUMBER.matcher(value).matches() ? Long.parseLong(value) : -1;
+        return isNumber(value) ? Long.parseLong(value) : -1;
+    }
+
+    /** Runs several times for each pull, which is too often for a regular expression. */
+    private static boolean isNumber(String text) {
+        int first = text.startsWith("-") ? 1 : 0;
+        boolean digits = text.length() > first && text.length() - first <= DIGITS_MAX;
+        for (int i = first; digits && i < text.length(); i++) {
+            digits = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+        }
+        return digits;
     }
 
     /** Returns the name of the request's row, or null if the request does not name a position. */
@@ -147,11 +156,7 @@ final class Exchange {
     String row() {
         String topic = field("topic");
         String group = field("consumerGroup");
-        return topic.isEmpty()
-                        || group.isEmpty()
-                        || !NUMBER.matcher(field("queueId")).matches()
-                ? null
-                : RowNames.of(topic, group);
+        return topic.isEmpty() || group.isEmpty() || !isNumber(field("queueId")) ? null : RowNames.of(topic, group);
     }
 
     /** Returns the queue id of a request that has a {@link #row}. */

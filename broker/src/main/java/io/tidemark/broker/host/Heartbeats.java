@@ -3,18 +3,22 @@ package io.tidemark.broker.host;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import io.tidemark.broker.lag.Subscriber;
+import io.tidemark.broker.lag.Subscriber.Style;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
@@ -26,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Heartbeats {
     /** A connection's consumers, by group. */
-    private static final AttributeKey<Map<String, Consumer>> CONSUMERS = AttributeKey.valueOf("tidemark.consumers");
+    private static final AttributeKey<Map<String, Subscriber>> CONSUMERS = AttributeKey.valueOf("tidemark.consumers");
 
     private final PluginLog logger;
     private final AtomicBoolean hasLogged = new AtomicBoolean();
@@ -34,28 +38,10 @@ final class Heartbeats {
     /** The groups that may have connected consumers. */
     private final Set<String> groups = ConcurrentHashMap.newKeySet();
 
+    /** The open connections that have announced a consumer, whether or not the broker has registered it. */
+    private final Set<Channel> senders = ConcurrentHashMap.newKeySet();
+
     private volatile @Nullable Class<?> bodyType;
-
-    /** How a consumer keeps its progress. */
-    enum Style {
-        /** A push or POP consumer, whose offsets move with its requests for messages. */
-        PUSH,
-        /** A pull or lite pull consumer, whose application or timer commits. */
-        PULL,
-        BROADCASTING
-    }
-
-    private static final class Consumer {
-        final Style style;
-        final Set<String> topics;
-        final Subscriber subscriber;
-
-        Consumer(Style style, Set<String> topics, Subscriber subscriber) {
-            this.style = style;
-            this.topics = topics;
-            this.subscriber = subscriber;
-        }
-    }
 
     Heartbeats(PluginLog logger) {
         this.logger = logger;
@@ -70,6 +56,9 @@ final class Heartbeats {
                 connection.attr(CONSUMERS).set(consumers(heartbeat, request.getLanguage()));
             }
             groups.addAll(consumersOf(connection).keySet());
+            if (!consumersOf(connection).isEmpty() && senders.add(connection)) {
+                connection.closeFuture().addListener(closed -> senders.remove(connection));
+            }
         } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
             connection.attr(CONSUMERS).set(Collections.emptyMap());
             if (!hasLogged.getAndSet(true)) {
@@ -92,30 +81,45 @@ final class Heartbeats {
         return type;
     }
 
-    private static Map<String, Consumer> consumers(Object heartbeat, LanguageCode language) {
-        Map<String, Consumer> consumers = new HashMap<>();
+    private static Map<String, Subscriber> consumers(Object heartbeat, LanguageCode language) {
+        Map<String, Subscriber> consumers = new HashMap<>();
         String clientId = text(heartbeat, "getClientID");
         for (Object consumer : elements(heartbeat, "getConsumerDataSet")) {
             String model = text(consumer, "getMessageModel");
             if (model.equals("CLUSTERING") || model.equals("BROADCASTING")) {
-                Set<String> topics = new HashSet<>();
-                elements(consumer, "getSubscriptionDataSet").forEach(each -> topics.add(text(each, "getTopic")));
+                Map<String, String> filters = new HashMap<>();
+                elements(consumer, "getSubscriptionDataSet")
+                        .forEach(each -> filters.put(
+                                text(each, "getTopic"),
+                                filter(text(each, "getExpressionType"), text(each, "getSubString"))));
                 String type = text(consumer, "getConsumeType");
                 Style style = model.equals("BROADCASTING")
                         ? Style.BROADCASTING
                         : type.equals("CONSUME_ACTIVELY") ? Style.PULL : Style.PUSH;
                 // The Java push consumer also commits after an empty pull, in correctTagsOffset.
                 boolean isJavaPush = language == LanguageCode.JAVA && type.equals("CONSUME_PASSIVELY");
-                consumers.put(
-                        text(consumer, "getGroupName"),
-                        new Consumer(style, topics, new Subscriber(clientId, topics, isJavaPush)));
+                consumers.put(text(consumer, "getGroupName"), new Subscriber(clientId, style, filters, isJavaPush));
             }
         }
         return consumers;
     }
 
     private static String text(Object target, String getter) {
-        return String.valueOf(ReflectiveAccess.method(target, getter).invoke());
+        return Objects.toString(ReflectiveAccess.method(target, getter).invoke(), "");
+    }
+
+    /** Returns a filter's text, which is the same for the same tags in any order. */
+    static String filter(String type, String expression) {
+        if (type.equals(SqlFilter.TYPE)) {
+            return type + ": " + expression.trim().replaceAll("\\s+", " ");
+        }
+        String tags = Arrays.stream(expression.split("\\|\\|"))
+                .map(String::trim)
+                .filter(tag -> !tag.isEmpty())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" || "));
+        return tags.isEmpty() ? "*" : tags;
     }
 
     private static Collection<?> elements(Object target, String getter) {
@@ -123,15 +127,22 @@ final class Heartbeats {
         return elements == null ? Collections.emptySet() : (Collection<?>) elements;
     }
 
-    private static Map<String, Consumer> consumersOf(Channel connection) {
-        Map<String, Consumer> consumers = connection.attr(CONSUMERS).get();
+    private static Map<String, Subscriber> consumersOf(Channel connection) {
+        Map<String, Subscriber> consumers = connection.attr(CONSUMERS).get();
         return consumers == null ? Collections.emptyMap() : consumers;
+    }
+
+    /** Returns the connections whose last heartbeat had a consumer of this group. */
+    Set<Channel> senders(String group) {
+        return senders.stream()
+                .filter(connection -> consumersOf(connection).containsKey(group))
+                .collect(Collectors.toSet());
     }
 
     /**
      * Returns the consumers of each group whose consumers are all known.
      *
-     * @param connections returns the connections that the broker has registered for a group
+     * @param connections returns the connections of a group's consumers
      */
     Map<String, List<Subscriber>> subscribers(Function<String, Set<Channel>> connections) {
         Map<String, List<Subscriber>> byGroup = new HashMap<>();
@@ -140,12 +151,12 @@ final class Heartbeats {
             boolean complete = true;
             boolean isConnected = false;
             for (Channel connection : connections.apply(group)) {
-                Consumer consumer = consumersOf(connection).get(group);
+                Subscriber consumer = consumersOf(connection).get(group);
                 isConnected |= consumer != null;
-                if (consumer == null || consumer.style == Style.BROADCASTING) {
+                if (consumer == null) {
                     complete = false;
                 } else {
-                    known.add(consumer.subscriber);
+                    known.add(consumer);
                 }
             }
             if (!isConnected) {
@@ -166,9 +177,9 @@ final class Heartbeats {
         Map<String, Set<String>> byGroup = new HashMap<>();
         for (String group : groups) {
             for (Channel connection : connections.apply(group)) {
-                Consumer consumer = consumersOf(connection).get(group);
+                Subscriber consumer = consumersOf(connection).get(group);
                 if (consumer != null && consumer.style == style) {
-                    byGroup.computeIfAbsent(group, absent -> new HashSet<>()).addAll(consumer.topics);
+                    byGroup.computeIfAbsent(group, absent -> new HashSet<>()).addAll(consumer.filters.keySet());
                 }
             }
         }

@@ -2,6 +2,7 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.lag.Reporter;
+import io.tidemark.broker.lag.SentResets;
 import io.tidemark.broker.member.KnownPeers;
 import io.tidemark.broker.member.MemberReporter;
 import io.tidemark.broker.settings.PluginSettings;
@@ -135,15 +136,24 @@ public final class Installation {
                         logger::warn),
                 new TidemarkConnection(settings, brokerName, guard),
                 logger);
-        RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats);
-        LagTracker lag = new LagTracker(broker.offsets()::rows, queues, System::nanoTime, System::currentTimeMillis);
+        PullOffsets pulls = new PullOffsets(controller);
+        RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats, pulls);
+        SentResets sent = new SentResets(table::rows, !settings.observes(), System::nanoTime);
+        ResetHooks sentResets = new ResetHooks(controller, replicator, sent, pulls, broker.log()::isStatic, logger);
+        table.onReset((row, before, after) -> sentResets.sent(
+                row,
+                before,
+                after,
+                resets.usesServerSide() ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.SENT));
+        LagTracker lag = new LagTracker(table::rows, queues, sent, System::nanoTime, System::currentTimeMillis);
         SurvivorHooks survivors = new SurvivorHooks(
                 controller, replicator, new RocketMqSurvivorHost(controller, broker.log(), queues), logger);
         resets.onRedirect((row, offsets) -> {
             lag.reset(row, offsets);
             survivors.reset(row, offsets);
         });
-        new RequestHooks(controller, replicator, lag, heartbeats, broker.offsets(), resets, logger).install();
+        new RequestHooks(controller, replicator, lag, heartbeats, table, resets, sentResets, pulls, logger).install();
+        sentResets.install();
         survivors.install();
         table.announceSavesTo(replicator);
         startThreads(new ReplicatorThreads(replicator, logger), member);

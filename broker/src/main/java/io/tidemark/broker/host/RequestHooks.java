@@ -41,6 +41,7 @@ final class RequestHooks {
     private final Heartbeats heartbeats;
     private final BrokerOffsets offsets;
     private final ConsumerResets resets;
+    private final ResetHooks sentResets;
     private final AdminHooks admin;
     private final PluginLog logger;
 
@@ -51,6 +52,8 @@ final class RequestHooks {
             Heartbeats heartbeats,
             BrokerOffsets offsets,
             ConsumerResets resets,
+            ResetHooks sentResets,
+            PullOffsets pulls,
             PluginLog logger) {
         this.controller = controller;
         this.replicator = replicator;
@@ -58,7 +61,8 @@ final class RequestHooks {
         this.heartbeats = heartbeats;
         this.offsets = offsets;
         this.resets = resets;
-        this.admin = new AdminHooks(controller, replicator, offsets);
+        this.sentResets = sentResets;
+        this.admin = new AdminHooks(controller, replicator, offsets, sentResets, pulls);
         this.logger = logger;
     }
 
@@ -114,6 +118,7 @@ final class RequestHooks {
         if (row == null) {
             return exchange.process();
         }
+        AdminSession.of(exchange.connection.channel()).markAsConsumer();
         Exchange.Handler serve = same -> {
             resets.beforeQuery(row, exchange.queueId());
             Long offset = replicator.offsetToServe(row, exchange.queueId());
@@ -148,16 +153,21 @@ final class RequestHooks {
             return exchange.process();
         }
         int queueId = exchange.queueId();
+        boolean byTool = !exchange.request.isOnewayRPC() && !isConsumer(exchange);
+        if (!byTool && !sentResets.admits(exchange, row, queueId, exchange.request.isOnewayRPC())) {
+            sawCommit(exchange, row, queueId);
+            return null;
+        }
         replicator.beforeChange(row);
         long before = offset(row, queueId);
-        boolean byTool = !exchange.request.isOnewayRPC() && !isConsumer(exchange);
         RemotingCommand response = admin.commit(exchange, row, queueId, before, byTool);
         if (!Exchange.succeeded(response)) {
             return response;
         }
-        lag.touch(row);
-        if (!byTool) {
-            lag.requested(row, queueId, exchange.connection.channel());
+        if (byTool) {
+            lag.touch(row);
+        } else {
+            sawCommit(exchange, row, queueId);
         }
         boolean movedBack = offset(row, queueId) < before;
         if (exchange.request.isOnewayRPC()) {
@@ -205,6 +215,11 @@ final class RequestHooks {
             }
         });
         return null;
+    }
+
+    private void sawCommit(Exchange exchange, String row, int queueId) {
+        lag.touch(row);
+        lag.requested(row, queueId, exchange.connection.channel());
     }
 
     private @Nullable RemotingCommand heartbeat(Exchange exchange) throws Exception {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.host;
 
 import io.netty.channel.Channel;
+import io.tidemark.broker.lag.Subscriber;
 import io.tidemark.broker.member.CommitPace;
 import io.tidemark.broker.member.Coverage;
 import io.tidemark.broker.member.Gap;
@@ -102,7 +103,7 @@ final class RocketMqCoverage implements Coverage {
     }
 
     private void addLateCommits(List<Uncovered> found) {
-        Map<String, Set<String>> topics = groups(Heartbeats.Style.PULL);
+        Map<String, Set<String>> topics = groups(Subscriber.Style.PULL);
         Map<String, Set<String>> rows = topics.isEmpty()
                 ? Collections.emptyMap()
                 : broker.offsets().rows().keySet().stream()
@@ -138,7 +139,7 @@ final class RocketMqCoverage implements Coverage {
     }
 
     private void addBroadcasting(List<Uncovered> found) {
-        Map<String, Set<String>> topics = groups(Heartbeats.Style.BROADCASTING);
+        Map<String, Set<String>> topics = groups(Subscriber.Style.BROADCASTING);
         // A consumer that is assigned its queues has no subscriptions.
         topics.values().removeIf(its -> !its.isEmpty() && !hasAny(its));
         if (!topics.isEmpty()) {
@@ -169,7 +170,7 @@ final class RocketMqCoverage implements Coverage {
     }
 
     /** Returns the topics of the users' groups that have a connected consumer of a style. */
-    private Map<String, Set<String>> groups(Heartbeats.Style style) {
+    private Map<String, Set<String>> groups(Subscriber.Style style) {
         Map<String, Set<String>> topics = heartbeats.topics(style, this::connections);
         topics.keySet().removeIf(group -> SYSTEM_GROUPS.contains(group) || group.startsWith("CID_RMQ_SYS_"));
         return topics;

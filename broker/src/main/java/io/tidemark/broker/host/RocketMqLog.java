@@ -11,6 +11,7 @@ import java.util.zip.CRC32;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
+import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.apache.rocketmq.store.config.FlushDiskType;
@@ -41,6 +42,10 @@ final class RocketMqLog implements MessageLog {
     private final ReflectiveAccess.@Nullable Call staticTopicMapping;
 
     private final DefaultMessageStore store;
+
+    /** The store as consumers read it. A plug-in, such as the tiered store, may have messages that {@link #store} has deleted. */
+    private final MessageStore withPlugins;
+
     private final MappedFileQueue files;
 
     /** The replication to slaves; null with DLedger. */
@@ -65,7 +70,8 @@ final class RocketMqLog implements MessageLog {
         staticTopicMapping =
                 mappings == null ? null : ReflectiveAccess.method(mappings, "getTopicQueueMapping", String.class);
         config = controller.getMessageStoreConfig();
-        Object outermost = controller.getMessageStore();
+        withPlugins = controller.getMessageStore();
+        Object outermost = withPlugins;
         while (!(outermost instanceof DefaultMessageStore)) {
             outermost = ReflectiveAccess.field(outermost, "next");
         }
@@ -218,7 +224,7 @@ final class RocketMqLog implements MessageLog {
 
     @Override
     public long start(String topic, int queueId) {
-        return Math.max(0, store.getMinOffsetInQueue(topic, queueId));
+        return Math.max(0, withPlugins.getMinOffsetInQueue(topic, queueId));
     }
 
     @Override
@@ -250,13 +256,18 @@ final class RocketMqLog implements MessageLog {
      */
     @Override
     public long resumeAt(String topic, int queueId, long offset, long logEnd) {
-        if (staticTopicMapping != null && staticTopicMapping.invoke(topic) != null) {
+        if (isStatic(topic)) {
             // A consumer would read a lowered offset as a logical one. The table and the store have physical offsets.
             return offset;
         }
         return config.isEnableDLegerCommitLog()
                 ? lower(topic, queueId, offset, position -> position < logEnd && storedOffset(position) < offset)
                 : clamp(topic, queueId, offset, logEnd);
+    }
+
+    /** Whether the topic's consumers use logical offsets, which differ from those in the table. */
+    boolean isStatic(String topic) {
+        return staticTopicMapping != null && staticTopicMapping.invoke(topic) != null;
     }
 
     /**
@@ -274,7 +285,7 @@ final class RocketMqLog implements MessageLog {
         if (high <= 0 || passed == null || passed.test(store.getCommitLogOffsetInQueue(topic, queueId, high - 1))) {
             return high;
         }
-        long low = Math.min(high, start(topic, queueId));
+        long low = Math.min(high, Math.max(0, store.getMinOffsetInQueue(topic, queueId)));
         while (low < high) {
             long middle = (low + high) >>> 1;
             if (passed.test(store.getCommitLogOffsetInQueue(topic, queueId, middle))) {

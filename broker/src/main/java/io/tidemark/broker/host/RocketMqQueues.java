@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.tidemark.broker.lag.Filter;
 import io.tidemark.broker.lag.Queues;
 import io.tidemark.broker.lag.Subscriber;
+import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueClient;
 import java.util.Collections;
 import java.util.List;
@@ -43,6 +44,8 @@ final class RocketMqQueues implements Queues {
     private final BrokerController controller;
     private final RocketMqLog log;
     private final Heartbeats heartbeats;
+    private final PullOffsets pulls;
+    private final ReadRestrictions restrictions;
     private final DefaultMessageStore store;
 
     // The result types of these methods differ between versions.
@@ -52,10 +55,12 @@ final class RocketMqQueues implements Queues {
     private final Supplier<@Nullable Object> locks;
     private final boolean hasIterators;
 
-    RocketMqQueues(BrokerController controller, RocketMqLog log, Heartbeats heartbeats) {
+    RocketMqQueues(BrokerController controller, RocketMqLog log, Heartbeats heartbeats, PullOffsets pulls) {
         this.controller = controller;
         this.log = log;
         this.heartbeats = heartbeats;
+        this.pulls = pulls;
+        this.restrictions = new ReadRestrictions(controller);
         this.store = log.store();
         this.findQueue = ReflectiveAccess.method(store, "findConsumeQueue", String.class, int.class);
         this.findSubscription = ReflectiveAccess.method(
@@ -66,7 +71,7 @@ final class RocketMqQueues implements Queues {
 
     @Override
     public long start(String topic, int queueId) {
-        return Math.max(0, store.getMinOffsetInQueue(topic, queueId));
+        return log.start(topic, queueId);
     }
 
     @Override
@@ -77,7 +82,10 @@ final class RocketMqQueues implements Queues {
 
     @Override
     public long storeMillis(String topic, int queueId, long offset) {
-        return store.getMessageStoreTimeStamp(topic, queueId, offset);
+        // A tiered store would fetch the message from remote storage. The oldest local message gives a lower bound for
+        // its age.
+        return store.getMessageStoreTimeStamp(
+                topic, queueId, Math.max(offset, store.getMinOffsetInQueue(topic, queueId)));
     }
 
     @Override
@@ -93,6 +101,10 @@ final class RocketMqQueues implements Queues {
     }
 
     private long firstMatch(String topic, int queueId, long from, long to, Set<Integer> tagCodes) {
+        if (from < store.getMinOffsetInQueue(topic, queueId)) {
+            // Only a tiered store has this message.
+            return from;
+        }
         Object queue = findQueue.get(topic, queueId);
         // An address in the extension file stands for a tag that is not known here.
         LongPredicate matches = code -> ConsumeQueueExt.isExtAddr(code) || tagCodes.contains((int) code);
@@ -219,7 +231,20 @@ final class RocketMqQueues implements Queues {
 
     @Override
     public Map<String, List<Subscriber>> subscribers() {
-        return heartbeats.subscribers(group -> connections(group).keySet());
+        // RocketMQ 5 does not register the consumers of a group that it lacks.
+        return heartbeats.subscribers(group -> restrictions.isMissing(group)
+                ? heartbeats.senders(group)
+                : connections(group).keySet());
+    }
+
+    @Override
+    public Map<Integer, Long> pulled(String row) {
+        return pulls.of(row);
+    }
+
+    @Override
+    public @Nullable QueueCause restriction(String topic, String group) {
+        return restrictions.find(topic, group);
     }
 
     @Override

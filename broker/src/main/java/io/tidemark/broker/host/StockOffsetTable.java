@@ -6,6 +6,7 @@ import io.tidemark.broker.sync.table.RowNames;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -30,6 +31,13 @@ final class StockOffsetTable implements BrokerOffsets {
 
     /** The plug-in's row as such a manager has saved it. Guarded by the {@link TableMark}. */
     private Map<Integer, Long> savedFields = Collections.emptyMap();
+
+    private volatile ResetListener resetListener = (row, before, after) -> {};
+
+    /** Is told of a reset before consumers are. The maps are by queue id. */
+    interface ResetListener {
+        void reset(String row, Map<Integer, Long> before, Map<Integer, Long> after);
+    }
 
     /** Must be called after the broker has loaded its offsets, and before it starts. */
     StockOffsetTable(BrokerController controller, ConsumerResets resets) {
@@ -114,8 +122,15 @@ final class StockOffsetTable implements BrokerOffsets {
 
     @Override
     public void reset(String row, Map<Integer, Long> offsets) {
+        Map<Integer, Long> live = table.get(row);
+        Map<Integer, Long> before = live == null ? Collections.emptyMap() : new HashMap<>(live);
         offsets.forEach((queueId, offset) -> commit(row, queueId, offset));
+        resetListener.reset(row, before, offsets);
         resets.redirect(row, offsets);
+    }
+
+    void onReset(ResetListener listener) {
+        resetListener = listener;
     }
 
     @Override

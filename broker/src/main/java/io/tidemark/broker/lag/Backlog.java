@@ -2,6 +2,7 @@ package io.tidemark.broker.lag;
 
 import io.tidemark.broker.wire.QueueClient;
 import io.tidemark.broker.wire.QueueReport;
+import io.tidemark.broker.wire.ReadAhead;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,12 @@ import org.jspecify.annotations.Nullable;
 final class Backlog {
     private static final long CHECKPOINT_MILLIS = 30_000;
     private static final long REWOUND_MILLIS = 300_000;
+
+    /** A consumer commits each of its queues every 5 s. */
+    private static final long CLIENT_MILLIS = 20_000;
+
+    /** Below the nodes' limit for a stall, so that each stalled queue has its reason. */
+    private static final long BLOCKED_MILLIS = 20_000;
 
     private final TrackedRow row;
     private final int queueId;
@@ -22,6 +29,15 @@ final class Backlog {
 
     /** When the offset last moved, or was last known to have no message waiting for the group. */
     private long waitingAt;
+
+    /** When the offset last moved, or the first message arrived at it. */
+    private long standingAt;
+
+    /** The offset after the last message that the consumer has pulled, as last recorded. */
+    private long pulled;
+
+    /** Whether a pull consumer has read messages, and is not yet due to commit them. */
+    private boolean commitsLater;
 
     /** Whether the offset is the same as in the previous pass. */
     private boolean standing;
@@ -41,6 +57,11 @@ final class Backlog {
     /** The consumer that had the queue last, which may have stopped since. */
     private @Nullable QueueClient client;
 
+    /** When {@link #client} last showed that it has the queue. */
+    private long clientAt;
+
+    private boolean locked;
+
     /** The offset whose store time is {@link #storeMillis}. */
     private long dated = -1;
 
@@ -56,6 +77,8 @@ final class Backlog {
     private long checkpointLag;
     private long earlierOffset;
     private long earlierLag;
+    private long checkpointUncommitted;
+    private long earlierUncommitted;
 
     Backlog(TrackedRow row, int queueId, long now) {
         this.row = row;
@@ -74,12 +97,16 @@ final class Backlog {
         if (restart || now - checkpointAt >= CHECKPOINT_MILLIS) {
             earlierOffset = restart ? current : checkpointOffset;
             earlierLag = restart ? 0 : checkpointLag;
+            earlierUncommitted = restart ? 0 : checkpointUncommitted;
+            checkpointUncommitted = 0;
             checkpointAt = now;
             checkpointOffset = current;
             checkpointLag = queueEnd - first;
         }
         standing = current == offset && queueEnd >= end;
+        commitsLater = false;
         if (!standing) {
+            standingAt = now;
             waitingAt = now;
         }
         if (!standing || candidate < first) {
@@ -91,6 +118,60 @@ final class Backlog {
         if (isFiltered()) {
             waitingAt = now;
         }
+    }
+
+    /**
+     * Records how far a pull consumer has read. While it keeps reading and its commit is not overdue, no message waits for it.
+     * Call after {@link #observe}.
+     */
+    void readTo(long pulledTo, CommitPace pace, long now) {
+        long before = pulled;
+        pulled = Math.min(pulledTo, end);
+        commitsLater = pulled > first && !pace.isOverdue(standingMillis(now));
+        if (commitsLater && (pulled == end || pulled > before)) {
+            waitingAt = now;
+        }
+        if (commitsLater && checkpointAt == now) {
+            checkpointUncommitted = pulled - first;
+        }
+    }
+
+    long standingMillis(long now) {
+        return now - standingAt;
+    }
+
+    boolean hasUncommitted() {
+        return pulled > first;
+    }
+
+    /**
+     * Whether a consumer has the queue, was given the message at the offset, and has not finished it for a while.
+     *
+     * @param pushes whether the consumer is known to be a push consumer. Its offset is that of its oldest unfinished message
+     */
+    boolean isBlocked(long pulledTo, boolean pushes, long now) {
+        pulled = Math.min(pulledTo, end);
+        return (pushes || locked)
+                && client != null
+                && now - clientAt < CLIENT_MILLIS
+                && candidate == offset
+                && pulled > offset;
+    }
+
+    boolean hasWaitedLong(long now) {
+        return waitingMillis(now) >= BLOCKED_MILLIS;
+    }
+
+    /** Adds the read that {@link #readTo} or {@link #isBlocked} has recorded. */
+    void addReadTo(QueueReport report, boolean pulls) {
+        report.read(
+                queueId,
+                pulled,
+                pulls ? ReadAhead.UNCOMMITTED : locked ? ReadAhead.BLOCKED_IN_ORDER : ReadAhead.BLOCKED);
+    }
+
+    int queueId() {
+        return queueId;
     }
 
     /** Compares the unconsumed messages with the filter again, because new consumers may have another filter. */
@@ -108,11 +189,13 @@ final class Backlog {
      *
      * @param anyQueue the connection of a POP for any of the row's queues since the previous pass
      */
-    void findClient(Queues queues, @Nullable Object anyQueue) {
+    void findClient(Queues queues, @Nullable Object anyQueue, long now) {
         Object own = connection;
         connection = null;
         Object last = own == null ? anyQueue : own;
         QueueClient holder = isStanding() ? queues.lockHolder(row.topic(), row.group(), queueId) : null;
+        locked = holder != null;
+        clientAt = locked || last != null ? now : clientAt;
         if (holder != null) {
             // A lock outlives its holder's connection, and with that the address.
             client = (holder.address.isEmpty() && client != null && client.id.equals(holder.id)) ? client : holder;
@@ -181,7 +264,12 @@ final class Backlog {
         report.progress(
                 dated == candidate && storeMillis > 0 ? Math.max(0, wallMillis - storeMillis) : QueueReport.NONE,
                 waitingMillis(now),
-                earlierLag,
+                commitsLater ? earlierLagOfReader() : earlierLag,
                 offset - earlierOffset);
+    }
+
+    /** The nodes compare the lag with this figure. Between two commits, only growth of the unread part means falling behind. */
+    private long earlierLagOfReader() {
+        return pulled >= earlierOffset + earlierLag ? 0 : earlierLag - earlierUncommitted + pulled - first;
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.lag;
 
 import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueReport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class LagTracker {
 
     private final Supplier<Map<String, ? extends Map<Integer, Long>>> table;
     private final Queues queues;
+    private final SentResets resets;
     private final LongSupplier nanoClock;
     private final LongSupplier wallMillis;
     private final Map<String, TrackedRow> rows = new ConcurrentHashMap<>();
@@ -49,10 +51,12 @@ public final class LagTracker {
     public LagTracker(
             Supplier<Map<String, ? extends Map<Integer, Long>>> table,
             Queues queues,
+            SentResets resets,
             LongSupplier nanoClock,
             LongSupplier wallMillis) {
         this.table = table;
         this.queues = queues;
+        this.resets = resets;
         this.nanoClock = nanoClock;
         this.wallMillis = wallMillis;
     }
@@ -116,6 +120,7 @@ public final class LagTracker {
         Map<String, ? extends Map<Integer, Long>> live = table.get();
         subscriptions.clear();
         queues.subscribers().forEach((group, all) -> subscriptions.put(group, new Subscriptions(all)));
+        Map<String, Set<Integer>> lostResets = resets.lost();
         Set<String> missing = missingRows(live);
         rows.keySet().removeIf(key -> !live.containsKey(key) && !missing.contains(key));
         Map<String, TopicBounds> topics = new HashMap<>();
@@ -129,7 +134,7 @@ public final class LagTracker {
                 TopicBounds bounds = topics.computeIfAbsent(row.topic(), topic -> new TopicBounds(queues, topic));
                 if (row.observe(positions, bounds, now)) {
                     lagging.add(row);
-                } else if (row.hasLosses()) {
+                } else if (row.hasLosses() || lostResets.containsKey(key)) {
                     onlyLosses.add(row);
                 }
                 group(row, now).addRow(row.isInUse(now, hasProxy));
@@ -142,29 +147,64 @@ public final class LagTracker {
         missing.forEach(key -> observe.accept(key, Collections.emptyMap()));
         groups.values().removeIf(group -> !group.hasRows());
         lagging.forEach(row -> row.setActive(isActive(row, now, hasProxy), now));
+        lagging.stream()
+                .filter(row -> subscriptions(row).areAll(Subscriber.Style.PULL))
+                .forEach(row -> row.readTo(queues.pulled(row.key()), now));
         lookUp(lagging, now);
-        lagging.forEach(row -> row.findClients(queues));
+        lagging.forEach(row -> row.findClients(queues, now));
 
         QueueReport report = new QueueReport();
         topics.values().forEach(bounds -> bounds.addTo(report));
         lagging.sort(Comparator.comparingInt(TrackedRow::priority));
         long wall = wallMillis.getAsLong();
         lagging.forEach(row -> row.addTo(report, now, wall));
+        addFiltersTo(report);
         Stream.concat(lagging.stream(), onlyLosses.stream())
-                .forEach(row -> row.addCausesTo(report, subscriptions(row), isDropped(row, now, hasProxy), now));
+                .forEach(row -> row.addCausesTo(
+                        report,
+                        subscriptions(row),
+                        cause(row, now, hasProxy),
+                        lostResets.getOrDefault(row.key(), Collections.emptySet()),
+                        now));
         groups.values().forEach(group -> group.addTo(report, queues, now, wall));
         lagging.forEach(row -> row.addDetailsTo(report));
         onlyLosses.forEach(row -> row.addDetailsTo(report));
+        lagging.forEach(row -> row.addReadsTo(report, queues, subscriptions(row), now));
         return report;
     }
 
-    /** Returns the rows that the table may lack because the unread share of a topic is all of this broker's queues. */
+    /** The broker filters by the last heartbeat's expression, and each consumer by its own, so neither loss leaves any lag. */
+    private void addFiltersTo(QueueReport report) {
+        subscriptions.forEach((group, ofGroup) -> {
+            for (String topic : ofGroup.topics()) {
+                if (ofGroup.filters(topic).size() > 1 && queues.readable(topic) > 0) {
+                    report.filters(RowNames.of(topic, group), ofGroup.filters(topic));
+                }
+            }
+        });
+    }
+
+    /** Returns what keeps a row's group from reading its topic, or null if nothing is known to. */
+    private @Nullable QueueCause cause(TrackedRow row, long now, boolean hasProxy) {
+        Subscriptions ofGroup = subscriptions(row);
+        if (ofGroup.areAll(Subscriber.Style.BROADCASTING)) {
+            return QueueCause.BROADCASTING;
+        }
+        return isDropped(row, now, hasProxy) ? QueueCause.UNSUBSCRIBED : obstacle(row.topic(), row.group(), ofGroup);
+    }
+
+    private @Nullable QueueCause obstacle(String topic, String group, Subscriptions ofGroup) {
+        QueueCause restriction = queues.restriction(topic, group);
+        return restriction != null ? restriction : ofGroup.mistake(topic);
+    }
+
+    /** Returns the rows that the table lacks because an obstacle keeps a group from all of a topic's queues on this broker. */
     private Set<String> missingRows(Map<String, ?> live) {
         Set<String> missing = new HashSet<>();
         subscriptions.forEach((group, ofGroup) -> ofGroup.topics().stream()
-                .filter(topic -> ofGroup.mistake(topic) != null && queues.readable(topic) > 0)
+                .filter(topic -> !live.containsKey(RowNames.of(topic, group)))
+                .filter(topic -> queues.readable(topic) > 0 && obstacle(topic, group, ofGroup) != null)
                 .map(topic -> RowNames.of(topic, group))
-                .filter(key -> !live.containsKey(key))
                 .forEach(missing::add));
         return missing;
     }

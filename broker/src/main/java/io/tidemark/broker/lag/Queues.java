@@ -1,5 +1,6 @@
 package io.tidemark.broker.lag;
 
+import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueClient;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The broker's queues and connected consumers. Only the thread {@code tidemark-report} calls these methods. */
 public interface Queues {
-    /** Returns the offset of a queue's oldest message. */
+    /** Returns the offset of a queue's oldest message that consumers can read, also from a tiered store. */
     long start(String topic, int queueId);
 
     /** Returns the offset after a queue's newest message; 0 if the topic does not exist. */
@@ -40,8 +41,18 @@ public interface Queues {
     /** Returns the topics of the connected consumer of a group that sent the last heartbeat. */
     Set<String> subscribedTopics(String group);
 
-    /** Returns all connected consumers by group. Leaves out a group that broadcasts, or has a consumer with unknown topics. */
+    /** Returns all connected consumers by group. Leaves out a group that has a consumer with unknown topics. */
     Map<String, List<Subscriber>> subscribers();
+
+    /**
+     * Returns, by queue id, the offset after the last message that a row's consumers have pulled from this broker. It may
+     * exceed the queue's end by one.
+     */
+    Map<Integer, Long> pulled(String row);
+
+    /** Returns the setting of this broker that keeps a group from reading a topic, or null if there is none. */
+    @Nullable
+    QueueCause restriction(String topic, String group);
 
     /** Returns whether a proxy in cluster mode is known to be connected. */
     boolean hasProxy();

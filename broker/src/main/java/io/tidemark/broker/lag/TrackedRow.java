@@ -46,6 +46,9 @@ final class TrackedRow {
     /** By queue id; null until a position is before its queue's start. */
     private @Nullable Map<Integer, Expiry> expiries;
 
+    /** By queue id; null until pull consumers have had lag in this row. */
+    private @Nullable Map<Integer, CommitPace> paces;
+
     /** The connection of a POP for any queue since the previous pass. */
     private volatile @Nullable Object anyQueue;
 
@@ -67,6 +70,10 @@ final class TrackedRow {
         this.key = key;
         this.topic = RowNames.topic(key);
         this.group = RowNames.group(key);
+    }
+
+    String key() {
+        return key;
     }
 
     String topic() {
@@ -144,12 +151,16 @@ final class TrackedRow {
     private boolean observe(int queueId, long offset, TopicBounds.Queue queue, long now) {
         long previous = offsets[queueId];
         offsets[queueId] = offset;
-        if (previous >= 0 && offset > previous) {
-            seenAt = now;
-        }
         @Nullable Backlog[] current = backlogs;
         // A queue's first offset starts a new wait.
         Backlog backlog = (previous < 0) == (offset < 0) ? current[queueId] : null;
+        if (previous >= 0 && offset > previous) {
+            seenAt = now;
+            CommitPace pace = paces == null ? null : paces.get(queueId);
+            if (pace != null) {
+                pace.moved(backlog == null ? 0 : backlog.standingMillis(now), now);
+            }
+        }
         long before = previous < 0 ? offset : previous;
         if (offset >= 0 && Math.min(before, offset) < queue.start) {
             expiries = expiries == null ? new HashMap<>() : expiries;
@@ -198,12 +209,12 @@ final class TrackedRow {
     }
 
     /** Finds the consumers that have the queues with lag. */
-    void findClients(Queues queues) {
+    void findClients(Queues queues, long now) {
         Object popping = anyQueue;
         anyQueue = null;
         for (Backlog backlog : backlogs) {
             if (backlog != null) {
-                backlog.findClient(queues, popping);
+                backlog.findClient(queues, popping, now);
             }
         }
     }
@@ -225,6 +236,33 @@ final class TrackedRow {
         } else if (activeAt == NEVER) {
             activeAt = now;
             backlogs().forEach(Backlog::consumersStarted);
+        }
+    }
+
+    /** Records how far the pull consumers of a lagging row have read, by queue id. */
+    void readTo(Map<Integer, Long> pulled, long now) {
+        paces = paces == null ? new HashMap<>() : paces;
+        for (Backlog backlog : backlogs()) {
+            CommitPace pace = paces.computeIfAbsent(backlog.queueId(), first -> new CommitPace(now));
+            backlog.readTo(pulled.getOrDefault(backlog.queueId(), 0L), pace, now);
+        }
+    }
+
+    /** Adds what running consumers have pulled but not committed: all that pull consumers have, and what blocks the others. */
+    void addReadsTo(QueueReport report, Queues queues, Subscriptions subscriptions, long now) {
+        if (activeAt == NEVER) {
+            return;
+        }
+        boolean pulls = subscriptions.areAll(Subscriber.Style.PULL);
+        List<Backlog> read = backlogs();
+        read.removeIf(backlog -> pulls ? !backlog.hasUncommitted() : !backlog.hasWaitedLong(now));
+        if (!pulls && !read.isEmpty()) {
+            Map<Integer, Long> pulled = queues.pulled(key);
+            boolean pushes = subscriptions.areAll(Subscriber.Style.PUSH);
+            read.removeIf(backlog -> !backlog.isBlocked(pulled.getOrDefault(backlog.queueId(), 0L), pushes, now));
+        }
+        if (!read.isEmpty() && report.rowReads(key, read.size())) {
+            read.forEach(backlog -> backlog.addReadTo(report, pulls));
         }
     }
 
@@ -260,10 +298,18 @@ final class TrackedRow {
         return (expiries != null && !expiries.isEmpty()) || (removed != null && !removed.isEmpty());
     }
 
-    /** @param dropped whether the group runs without this topic */
-    void addCausesTo(QueueReport report, Subscriptions subscriptions, boolean dropped, long now) {
+    /**
+     * @param ofTopic the cause of all queues with lag, or null
+     * @param lostResets the ids of the queues whose consumers have recently ignored a reset
+     */
+    void addCausesTo(
+            QueueReport report,
+            Subscriptions subscriptions,
+            @Nullable QueueCause ofTopic,
+            Set<Integer> lostResets,
+            long now) {
         SortedMap<Integer, QueueCause> causes = new TreeMap<>();
-        QueueCause ofTopic = dropped ? QueueCause.UNSUBSCRIBED : subscriptions.mistake(topic);
+        lostResets.forEach(queueId -> causes.put(queueId, QueueCause.RESET_LOST));
         boolean offsetsAreDue =
                 subscriptions.expectsOffsets(topic) && activeAt != NEVER && now - activeAt >= FIRST_OFFSET_MILLIS;
         for (int queueId = 0; queueId < offsets.length; queueId++) {
@@ -274,7 +320,7 @@ final class TrackedRow {
             WaitingReset reset = resets.get(queueId);
             if (ofTopic != null) {
                 causes.put(queueId, ofTopic);
-            } else if (reset != null && reset.isAt(offsets[queueId])) {
+            } else if (reset != null && reset.isAt(offsets[queueId]) && !lostResets.contains(queueId)) {
                 causes.put(queueId, QueueCause.RESET_WAITING);
             } else if (offsetsAreDue && offsets[queueId] < 0 && backlog.waitingMillis(now) >= FIRST_OFFSET_MILLIS) {
                 causes.put(queueId, QueueCause.NEVER_READ);

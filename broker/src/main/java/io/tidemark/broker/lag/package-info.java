@@ -1,4 +1,4 @@
-/** Reports the broker's queues and lagging positions to Tidemark. Uses no RocketMQ types. Internal. */
+/** Follows the consumers' progress and resets, and reports them to Tidemark. Uses no RocketMQ types. Internal. */
 @NullMarked
 package io.tidemark.broker.lag;
 

@@ -7,7 +7,12 @@ public enum QueueCause {
     NEVER_READ(3),
     RESET_WAITING(4),
     UNSUBSCRIBED(5),
-    REMOVED_QUEUE(6);
+    REMOVED_QUEUE(6),
+    GROUP_MISSING(8),
+    PAUSED(9),
+    READ_FORBIDDEN(10),
+    BROADCASTING(11),
+    RESET_LOST(12);
 
     /** The number in a queue report. */
     final int code;

@@ -1,6 +1,9 @@
 package io.tidemark.broker.wire;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +23,16 @@ public final class QueueReport {
     private static final int FILTERED = 2;
 
     /** The nodes' limit, less the version, the flags, the counts and the frame of the details. */
-    private static final int BYTES_MAX = (4 << 20) - 13 * ByteWriter.VARINT_BYTES_MAX;
+    private static final int BYTES_MAX = (4 << 20) - 15 * ByteWriter.VARINT_BYTES_MAX;
 
     private static final int ELEMENTS_MAX = 500_000;
     private static final int QUEUE_BYTES_MAX = 21;
     private static final int BACKLOG_BYTES_MAX = 49;
     private static final int DETAIL_BYTES_MAX = 30;
     private static final int CAUSE_BYTES_MAX = 4;
+    private static final int READ_BYTES_MAX = 14;
+    private static final int FILTERS_MAX = 4;
+    private static final int FILTER_LENGTH_MAX = 255;
     private static final int CLIENT_BYTES_MAX = 2 * (2 + 3 * QueueClient.LENGTH_MAX);
 
     private final ByteWriter topics = new ByteWriter();
@@ -125,6 +131,35 @@ public final class QueueReport {
     public void causes(String key, SortedMap<Integer, QueueCause> byQueueId) {
         if (reserve(key.length(), byQueueId.size(), CAUSE_BYTES_MAX, 1)) {
             details.causes(key, byQueueId);
+        } else {
+            detailsTruncated = true;
+        }
+    }
+
+    /** Starts a row's {@link #read}s, which must follow in ascending order. Returns false if they do not fit. */
+    public boolean rowReads(String key, int queues) {
+        boolean fits = reserve(key.length(), queues, READ_BYTES_MAX, 1);
+        if (fits) {
+            details.rowReads(key, queues);
+        }
+        detailsTruncated |= !fits;
+        return fits;
+    }
+
+    /** @param pulled the offset after the last message that the queue's consumer has pulled */
+    public void read(int queueId, long pulled, ReadAhead meaning) {
+        details.read(queueId, pulled, meaning);
+    }
+
+    /** Adds the first of the different filters with which a row's consumers subscribe, shortened, if they fit. */
+    public void filters(String key, Collection<String> filters) {
+        List<String> first = filters.stream()
+                .limit(FILTERS_MAX)
+                .map(text ->
+                        text.length() <= FILTER_LENGTH_MAX ? text : text.substring(0, FILTER_LENGTH_MAX - 3) + "...")
+                .collect(Collectors.toList());
+        if (reserve(key.length(), first.size(), 2 + 3 * FILTER_LENGTH_MAX, 1)) {
+            details.filters(key, first);
         } else {
             detailsTruncated = true;
         }

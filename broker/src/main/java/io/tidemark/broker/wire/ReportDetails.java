@@ -1,6 +1,7 @@
 package io.tidemark.broker.wire;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,8 @@ final class ReportDetails {
     private final ByteWriter clients = new ByteWriter();
     private final ByteWriter rows = new ByteWriter();
     private final ByteWriter causes = new ByteWriter();
+    private final ByteWriter reads = new ByteWriter();
+    private final ByteWriter filters = new ByteWriter();
 
     /** Counted from 1. */
     private final Map<QueueClient, Integer> clientNumbers = new HashMap<>();
@@ -23,6 +26,8 @@ final class ReportDetails {
     private int groupCount;
     private int rowCount;
     private int causeRowCount;
+    private int readRowCount;
+    private int filterRowCount;
 
     void readable(String topic, int queues) {
         topicCount++;
@@ -64,12 +69,37 @@ final class ReportDetails {
         });
     }
 
+    void rowReads(String key, int queues) {
+        readRowCount++;
+        reads.text(key);
+        reads.varint(queues);
+    }
+
+    void read(int queueId, long pulled, ReadAhead meaning) {
+        reads.varint(queueId);
+        reads.varint(pulled);
+        reads.varint(meaning.code);
+    }
+
+    void filters(String key, List<String> texts) {
+        filterRowCount++;
+        filters.text(key);
+        filters.varint(texts.size());
+        texts.forEach(filters::text);
+    }
+
     int clients() {
         return clientNumbers.size();
     }
 
     int size() {
-        return topics.size() + groups.size() + clients.size() + rows.size() + causes.size();
+        return topics.size()
+                + groups.size()
+                + clients.size()
+                + rows.size()
+                + causes.size()
+                + reads.size()
+                + filters.size();
     }
 
     /** Writes the details as a topic without queues, which older nodes accept and ignore. */
@@ -85,9 +115,16 @@ final class ReportDetails {
         name.append(clients);
         name.varint(rowCount);
         name.append(rows);
-        if (causeRowCount > 0) {
+        boolean hasReads = readRowCount > 0 || filterRowCount > 0;
+        if (causeRowCount > 0 || hasReads) {
             name.varint(causeRowCount);
             name.append(causes);
+        }
+        if (hasReads) {
+            name.varint(readRowCount);
+            name.append(reads);
+            name.varint(filterRowCount);
+            name.append(filters);
         }
         out.varint(name.size());
         out.append(name);

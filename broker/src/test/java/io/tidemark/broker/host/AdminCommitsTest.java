@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AdminCommitsTest {
     private long nanos;
     private final AdminSession session = new AdminSession("192.0.2.7", () -> nanos);
-    private final AdminCommits commits = new AdminCommits(() -> Map.of("t@g", Map.of(0, 10L, 1, 10L)));
+    private final AdminCommits commits =
+            new AdminCommits(() -> Map.of("t@g", Map.of(0, 10L, 1, 10L)), row -> Map.of(1, 30L));
 
     private @Nullable AdminCommand commit(String row, int queueId, long offset) {
         return commits.commandOf(session, row, queueId, offset, true);
@@ -50,12 +51,21 @@ class AdminCommitsTest {
     }
 
     @Test
-    void aCommitAfterOnlyALookUpOrOnlyAnInspectionIsOrdinary() {
+    void aForwardCommitAfterOnlyALookUpIsOrdinary() {
         session.lookedUp("t", 0, 50);
+
         assertThat(commit("t@g", 0, 50)).isNull();
+    }
+
+    @Test
+    void aToolsCommitIsAResetIfItMovesBackSkipsUnpulledMessagesOrFollowsAnInspection() {
+        assertThat(commit("t@g", 0, 5)).isNotNull();
+        assertThat(commit("t@g", 1, 31)).isNotNull();
+        assertThat(commit("t@g", 1, 30)).isNull();
 
         session.inspected("g");
-        assertThat(commit("t@g", 0, 11)).isNull();
+        assertThat(commit("t@g", 1, 30)).isNotNull();
+        assertThat(commit("t@g", 1, 10)).isNull();
     }
 
     @Test
@@ -69,7 +79,10 @@ class AdminCommitsTest {
     }
 
     @Test
-    void anUnpreparedCommitIsAResetOnlyIfItMovesBackAndNamesNoBroker() {
+    void aConsumersCommitIsAResetOnlyIfItMovesBackAndNamesNoBroker() {
+        session.markAsConsumer();
+        session.inspected("g");
+
         assertThat(commits.commandOf(session, "t@g", 0, 5, true)).isNull();
         assertThat(commits.commandOf(session, "t@g", 0, 15, false)).isNull();
         assertThat(commits.commandOf(session, "t@g", 0, 5, false)).isNotNull();

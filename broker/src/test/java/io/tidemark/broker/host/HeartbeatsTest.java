@@ -17,6 +17,8 @@ import org.apache.rocketmq.remoting.protocol.heartbeat.HeartbeatData;
 import org.apache.rocketmq.remoting.protocol.heartbeat.MessageModel;
 import org.apache.rocketmq.remoting.protocol.heartbeat.SubscriptionData;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HeartbeatsTest {
     private final List<String> logged = new ArrayList<>();
@@ -72,35 +74,49 @@ class HeartbeatsTest {
         send(first, MessageModel.CLUSTERING);
 
         assertThat(subscribers(first, second))
-                .extracting("topics")
+                .extracting(subscriber -> subscriber.filters.keySet())
                 .containsExactlyInAnyOrder(Set.of("orders"), Set.of("bills"));
     }
 
     @Test
-    void aGroupWithAnUnknownOrBroadcastingConsumerIsLeftOut() {
+    void aGroupWithAnUnknownConsumerIsLeftOut() {
         send(first, MessageModel.CLUSTERING, "orders");
         assertThat(subscribers(first, second)).isEmpty();
         send(second, MessageModel.BROADCASTING, "bills");
-        assertThat(subscribers(first, second)).isEmpty();
+        assertThat(subscribers(first, second)).hasSize(2);
         assertThat(subscribers(first)).hasSize(1);
     }
 
     @Test
     void pullAndBroadcastingConsumersAreKnownWhileTheyAreConnected() {
         send(first, MessageModel.CLUSTERING, "orders");
-        assertThat(topics(Heartbeats.Style.PULL, first)).isEmpty();
+        assertThat(topics(Subscriber.Style.PULL, first)).isEmpty();
         type = ConsumeType.CONSUME_ACTIVELY;
         send(second, MessageModel.CLUSTERING, "bills");
-        assertThat(topics(Heartbeats.Style.PULL, first, second)).isEqualTo(Map.of("billing", Set.of("bills")));
+        assertThat(topics(Subscriber.Style.PULL, first, second)).isEqualTo(Map.of("billing", Set.of("bills")));
 
         send(second, MessageModel.BROADCASTING, "bills");
-        assertThat(subscribers(second)).isEmpty();
-        assertThat(topics(Heartbeats.Style.PULL, second)).isEmpty();
-        assertThat(topics(Heartbeats.Style.BROADCASTING, second)).containsOnlyKeys("billing");
-        assertThat(topics(Heartbeats.Style.BROADCASTING)).isEmpty();
+        assertThat(topics(Subscriber.Style.PULL, second)).isEmpty();
+        assertThat(topics(Subscriber.Style.BROADCASTING, second)).containsOnlyKeys("billing");
+        assertThat(topics(Subscriber.Style.BROADCASTING)).isEmpty();
     }
 
-    private Map<String, Set<String>> topics(Heartbeats.Style style, Channel... registered) {
+    @Test
+    void aConsumerThatTheBrokerHasNotRegisteredIsKnownUntilItDisconnects() {
+        send(first, MessageModel.CLUSTERING, "orders");
+        assertThat(heartbeats.senders("billing")).containsExactly(first);
+
+        assertThat(first.close().isSuccess()).isTrue();
+        assertThat(heartbeats.senders("billing")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TAG, 'B||A ||B', A || B", "TAG, '', *", "'', *, *", "SQL92, ' a >  1', SQL92: a > 1"})
+    void equalFiltersHaveEqualTexts(String expressionType, String expression, String text) {
+        assertThat(Heartbeats.filter(expressionType, expression)).isEqualTo(text);
+    }
+
+    private Map<String, Set<String>> topics(Subscriber.Style style, Channel... registered) {
         return heartbeats.topics(style, group -> Set.of(registered));
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.broker.lag;
 
+import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueClient;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,11 @@ final class FakeQueues implements Queues {
 
     @Nullable
     QueueClient lockHolder;
+
+    final Map<Integer, Long> pulled = new HashMap<>();
+
+    @Nullable
+    QueueCause restriction;
 
     int reads;
     boolean hasProxy;
@@ -96,5 +102,15 @@ final class FakeQueues implements Queues {
     @Override
     public Map<String, List<Subscriber>> subscribers() {
         return Map.of("billing", subscribers);
+    }
+
+    @Override
+    public Map<Integer, Long> pulled(String row) {
+        return pulled;
+    }
+
+    @Override
+    public @Nullable QueueCause restriction(String topic, String group) {
+        return restriction;
     }
 }

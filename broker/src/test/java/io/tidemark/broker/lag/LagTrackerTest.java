@@ -26,7 +26,12 @@ class LagTrackerTest {
     private final Map<String, Map<Integer, Long>> table = new HashMap<>();
     private final FakeQueues queues = new FakeQueues();
     private long millis;
-    private final LagTracker tracker = new LagTracker(() -> table, queues, () -> millis * 1_000_000, () -> WALL_MILLIS);
+    private final LagTracker tracker = new LagTracker(
+            () -> table,
+            queues,
+            new SentResets(() -> table, true, () -> 0),
+            () -> millis * 1_000_000,
+            () -> WALL_MILLIS);
 
     private void commit(String row, int queueId, long offset) {
         table.computeIfAbsent(row, key -> new HashMap<>()).put(queueId, offset);

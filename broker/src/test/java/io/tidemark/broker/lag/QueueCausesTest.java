@@ -2,6 +2,7 @@ package io.tidemark.broker.lag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueClient;
 import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueReportBody;
@@ -10,8 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The causes that a broker reports, as the nodes decode them. Every queue ends at 10. */
 class QueueCausesTest {
@@ -20,14 +22,16 @@ class QueueCausesTest {
     private final Map<String, Map<Integer, Long>> table = new HashMap<>(Map.of(ROW, Map.of(0, 5L)));
     private final FakeQueues queues = new FakeQueues();
     private long seconds;
-    private final LagTracker tracker = new LagTracker(() -> table, queues, () -> seconds * 1_000_000_000, () -> 0);
+    private final SentResets resets = new SentResets(() -> table, true, () -> seconds * 1_000_000_000);
+    private final LagTracker tracker =
+            new LagTracker(() -> table, queues, resets, () -> seconds * 1_000_000_000, () -> 0);
 
     QueueCausesTest() {
         queues.end = 10;
     }
 
     private static Subscriber push(String id, String topic) {
-        return new Subscriber(id, Set.of(topic, "%RETRY%billing"), true);
+        return new Subscriber(id, Subscriber.Style.PUSH, Map.of(topic, "*", "%RETRY%billing", "*"), true);
     }
 
     private QueueReportBody after(int duration) {
@@ -77,7 +81,7 @@ class QueueCausesTest {
         assertThat(causesAfter(90)).isEmpty();
         assertThat(causesAfter(5)).containsExactly(ROW + " 1 NEVER_READ");
 
-        queues.subscribers = List.of(new Subscriber("pull", Set.of("orders"), false));
+        queues.subscribers = List.of(new Subscriber("pull", Subscriber.Style.PULL, Map.of("orders", "*"), false));
         assertThat(causesAfter(5)).isEmpty();
     }
 
@@ -95,7 +99,8 @@ class QueueCausesTest {
         table.put("bills@billing", Map.of(0, 10L));
         assertThat(causesAfter(5)).isEmpty();
 
-        queues.subscribers = List.of(push("a", "bills"), new Subscriber("assigning", Set.of(), false));
+        queues.subscribers =
+                List.of(push("a", "bills"), new Subscriber("assigning", Subscriber.Style.PULL, Map.of(), false));
         assertThat(causesAfter(5)).isEmpty();
 
         queues.subscribers = List.of(push("a", "bills"));
@@ -144,6 +149,50 @@ class QueueCausesTest {
         queues.writable = 3;
         assertThat(causesAfter(5)).containsExactly(ROW + " 1 REMOVED_QUEUE", ROW + " 2 REMOVED_QUEUE");
         queues.start = 10;
+        assertThat(causesAfter(5)).isEmpty();
+    }
+
+    @Test
+    void differentFiltersAreReportedWithoutAnyLag() {
+        table.put(ROW, Map.of(0, 10L));
+        queues.subscribers = List.of(
+                new Subscriber("a", Subscriber.Style.PUSH, Map.of("orders", "B"), true),
+                new Subscriber("b", Subscriber.Style.PUSH, Map.of("orders", "A".repeat(300)), true));
+
+        assertThat(Objects.requireNonNull(after(5).details()).filters())
+                .containsExactly(Map.entry(ROW, List.of("A".repeat(252) + "...", "B")));
+        queues.subscribers = List.of(push("a", "orders"), push("b", "orders"));
+        assertThat(Objects.requireNonNull(after(5).details()).filters()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"GROUP_MISSING", "PAUSED", "READ_FORBIDDEN"})
+    void aRestrictionCoversATopicWithoutARow(QueueCause restriction) {
+        table.clear();
+        queues.subscribers = List.of(push("a", "orders"));
+        queues.restriction = restriction;
+
+        assertThat(causesAfter(5)).containsExactly(ROW + " 0 " + restriction);
+    }
+
+    @Test
+    void aBroadcastingConsumerLeavesItsShareUnreadUnlessAllBroadcast() {
+        Subscriber broadcasting = new Subscriber("b", Subscriber.Style.BROADCASTING, Map.of("orders", "*"), false);
+
+        queues.subscribers = List.of(push("a", "orders"), broadcasting);
+        assertThat(causesAfter(5)).containsExactly(ROW + " 0 MIXED_SUBSCRIPTIONS");
+        queues.subscribers = List.of(broadcasting);
+        assertThat(causesAfter(5)).containsExactly(ROW + " 0 BROADCASTING");
+    }
+
+    @Test
+    void aLostResetIsReportedForAnHourEvenWithoutLag() {
+        resets.add(ROW, Map.of(0, 10L), Map.of(0, 5L), SentResets.Delivery.SENT);
+        after(45);
+        assertThat(resets.commit(ROW, 0, 10, true, false)).isEqualTo(SentResets.Commit.LOSES_RESET);
+        table.put(ROW, Map.of(0, 10L));
+
+        assertThat(causesAfter(3_595)).containsExactly(ROW + " 0 RESET_LOST");
         assertThat(causesAfter(5)).isEmpty();
     }
 }

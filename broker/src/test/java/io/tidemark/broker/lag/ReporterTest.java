@@ -28,7 +28,12 @@ class ReporterTest {
     private long token = 7;
     private long nanos;
     private final Reporter reporter = new Reporter(
-            new LagTracker(() -> Map.of("orders@billing", Map.of(0, 1L)), queues, () -> nanos, () -> 0),
+            new LagTracker(
+                    () -> Map.of("orders@billing", Map.of(0, 1L)),
+                    queues,
+                    new SentResets(Map::of, true, () -> 0),
+                    () -> nanos,
+                    () -> 0),
             tidemark,
             2,
             () -> token,

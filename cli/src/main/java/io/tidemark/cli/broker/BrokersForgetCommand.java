@@ -60,7 +60,7 @@ final class BrokersForgetCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws TidemarkException, CommandFailedException, IOException {
+    public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         try (TidemarkClient client = servers.client()) {
             Optional<BrokerStatus> claimed = client.listBrokers().brokers().stream()
                     .filter(listed -> listed.name().equals(name))
@@ -85,7 +85,7 @@ final class BrokersForgetCommand implements Callable<Integer> {
     }
 
     private void forgetWithPositions(TidemarkClient client, Optional<BrokerStatus> claimed)
-            throws TidemarkException, CommandFailedException, IOException {
+            throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         Optional<String> broker = servers.brokerInPositions(Optional.of(name));
         Deletion deletion = new Deletion(client, terminal, servers);
         ChangePlan plan = deletion.plan(new PositionChoice(Optional.empty(), Optional.empty(), broker, Set.of()));

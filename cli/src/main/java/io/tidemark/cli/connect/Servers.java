@@ -41,15 +41,13 @@ public final class Servers {
     @Option(
             names = EnvironmentDefaults.SERVER_OPTION,
             required = true,
-            split = "[,;]",
-            splitSynopsisLabel = ",",
-            paramLabel = "HOST:PORT",
+            paramLabel = "HOST:PORT[,HOST:PORT...]",
             converter = NamedServer.Converter.class,
             description = {
                 "Nodes to contact, in this order, separated by ',' or ';'. Each may be NAME=HOST:PORT.",
                 "Default: " + EnvironmentDefaults.SERVERS_VARIABLE + ", else " + EnvironmentDefaults.LOCAL_NODE + "."
             })
-    private List<NamedServer> servers = List.of();
+    private List<NamedServer.Several> given = List.of();
 
     @Option(
             names = "--answer-timeout",
@@ -70,6 +68,10 @@ public final class Servers {
 
     private final Set<String> checkedBrokers = new HashSet<>();
 
+    private List<NamedServer> servers() {
+        return given.stream().flatMap(several -> several.servers().stream()).toList();
+    }
+
     /** Returns a node's display name: the name it reported, else its name in {@code --server}, else its address. */
     public String nameOf(NodeReport node) {
         return node.status()
@@ -79,7 +81,7 @@ public final class Servers {
     }
 
     private Optional<String> givenName(ServerAddress address) {
-        return servers.stream()
+        return servers().stream()
                 .filter(server -> server.address().equals(address))
                 .flatMap(server -> server.name().stream())
                 .findFirst();
@@ -132,7 +134,7 @@ public final class Servers {
     }
 
     private TidemarkClient client(Duration silenceMax) {
-        ServerAddress[] addresses = servers.stream().map(NamedServer::address).toArray(ServerAddress[]::new);
+        ServerAddress[] addresses = servers().stream().map(NamedServer::address).toArray(ServerAddress[]::new);
         TidemarkClientBuilder client = TidemarkClient.builder()
                 .servers(addresses)
                 .deadline(answerTimeout)
@@ -209,7 +211,7 @@ public final class Servers {
     /** Tries the nodes in order until one is available. An unavailable node has changed nothing. */
     public <T> T askAny(Question<T> question) throws TidemarkException, CommandFailedException {
         List<UnavailableException> failures = new ArrayList<>();
-        for (NamedServer server : servers) {
+        for (NamedServer server : servers()) {
             try {
                 return ask(server.address(), question);
             } catch (UnavailableException e) {
@@ -222,7 +224,7 @@ public final class Servers {
     /** Sends a request to the leader that the given nodes report. The leader need not be one of them. */
     public <T> T askLeader(Question<T> question) throws TidemarkException, CommandFailedException {
         List<UnavailableException> failures = new ArrayList<>();
-        for (NamedServer server : servers) {
+        for (NamedServer server : servers()) {
             try {
                 NodeStatusBody status = ask(server.address(), TidemarkConnection::status);
                 if (!status.leaderClient().isEmpty()) {
@@ -232,7 +234,7 @@ public final class Servers {
                 failures.add(e);
             }
         }
-        if (failures.size() == servers.size()) {
+        if (failures.size() == servers().size()) {
             throw allFailed(failures);
         }
         throw new CommandFailedException(

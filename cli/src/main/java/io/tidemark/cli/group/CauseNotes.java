@@ -1,6 +1,7 @@
 package io.tidemark.cli.group;
 
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.client.PositionLag;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The sentences that explain why a group's messages wait, and give the remedy: once per cause and topic. */
 record CauseNotes(Terminal terminal, Servers servers) {
@@ -44,7 +46,7 @@ record CauseNotes(Terminal terminal, Servers servers) {
         return switch (cause) {
             case MIXED_SUBSCRIPTIONS ->
                 "Only some of the group's consumers subscribe to " + topic
-                        + ", but RocketMQ divides its queues among all. Messages wait in " + named
+                        + " without broadcasting, but RocketMQ divides its queues among all. Messages wait in " + named
                         + ". Give all consumers the same subscriptions, or use one group per topic.";
             case DUPLICATE_CLIENT_IDS ->
                 "Some of the group's consumers have the same client id, so they take the same queues."
@@ -62,7 +64,40 @@ record CauseNotes(Terminal terminal, Servers servers) {
             case REMOVED_QUEUE ->
                 "The group has " + ChangePlan.count(stranded(queues), "unread message") + " in removed queues (" + named
                         + "), which lag does not count. Raise the topic's readQueueNums until they are consumed.";
+            case MIXED_FILTERS ->
+                "The group drops messages of " + topic + ", because its consumers have different filters: "
+                        + first.filters().stream()
+                                .map(filter -> "'" + new FreeText(filter) + "'")
+                                .collect(Collectors.joining(" and "))
+                        + ". Give all the same filter, or use one group per filter. Then reset the group to read those messages.";
+            case GROUP_MISSING ->
+                "The group does not exist on " + brokers(queues)
+                        + ", where autoCreateSubscriptionGroup is false. Messages wait in " + named
+                        + ". Create the group there with 'mqadmin updateSubGroup'.";
+            case PAUSED ->
+                "The group is paused on " + brokers(queues) + " by consumeEnable=false, so messages wait in " + named
+                        + ". To resume it, use 'mqadmin updateSubGroup' with '-s true' and the group's other settings.";
+            case READ_FORBIDDEN ->
+                "The group may not read " + topic + " on " + brokers(queues)
+                        + ". Check the topic's perm, the broker's brokerPermission, and whether the topic is forbidden for the group.";
+            case BROADCASTING ->
+                "The group's consumers now broadcast, and keep their offsets themselves. The lag in " + topic
+                        + " is that of old offsets. To plan removing them: "
+                        + servers.command("offsets", "delete", "--group", group, "--topic", topic, "--all-brokers");
+            case RESET_LOST ->
+                "A reset was lost in " + named
+                        + ": the consumer ignored it, and continued from its own offset. Stop the"
+                        + " group's consumers, and reset it again. For the offsets: "
+                        + servers.command("offsets", "history", "--group", group);
         };
+    }
+
+    private static String brokers(List<PositionLag> queues) {
+        return queues.stream()
+                .map(queue -> RowKey.broker(queue.key().row()))
+                .distinct()
+                .map(name -> name.isEmpty() ? "the default broker" : name)
+                .collect(Collectors.joining(", "));
     }
 
     private static long stranded(List<PositionLag> queues) {

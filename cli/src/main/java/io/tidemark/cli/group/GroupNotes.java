@@ -10,7 +10,9 @@ import io.tidemark.client.PositionLag;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** The sentences below a group's positions: what its state means, and what to do next. */
@@ -31,6 +33,10 @@ record GroupNotes(Terminal terminal, Servers servers) {
                 + total.consumers()
                         .map(online -> " It has " + ChangePlan.count(online, "consumer") + " online.")
                         .orElse(""));
+        total.uncommitted()
+                .ifPresent(read -> terminal.say("Of that lag, " + ChangePlan.count(read, "message")
+                        + (read == 1 ? " is" : " are") + " read but not committed."));
+        total.inPerSecond().ifPresent(in -> rates(total, in));
         total.unknownFor()
                 .ifPresent(time ->
                         terminal.say("One of its brokers has not reported for " + Durations.format(time) + "."));
@@ -49,24 +55,48 @@ record GroupNotes(Terminal terminal, Servers servers) {
                         "Brokers deleted " + ChangePlan.count(expired, "message") + " before the group read them."));
     }
 
-    /** Names the consumer of the first queue that is stalled for no known cause, and the command that skips its message. */
+    private void rates(GroupLag total, double in) {
+        boolean behind = total.lag().orElse(0L) > total.uncommitted().orElse(0L) && total.status() != GroupStatus.OK;
+        String catchUp = total.catchUpTime()
+                .map(time -> time.toSeconds() == 0
+                        ? ""
+                        : " At these rates, it catches up in " + Durations.format(time) + ".")
+                .orElse(behind ? " At these rates, it does not catch up." : "");
+        terminal.say("Messages per second: " + rate(in) + " in, "
+                + rate(total.outPerSecond().orElse(0.0)) + " out." + catchUp);
+    }
+
+    private static String rate(double perSecond) {
+        return String.format(Locale.ROOT, perSecond >= 100 ? "%,.0f" : "%.1f", perSecond);
+    }
+
+    /** Names the consumer of a queue that is stalled for no known cause. Offers a skip if its message is what blocks it. */
     void nextStep(List<PositionLag> positions) {
         positions.stream()
                 .filter(position -> position.status() == GroupStatus.STALLED
                         && position.unknownFor().isEmpty()
                         && CauseNotes.cause(position).isEmpty())
-                .findFirst()
+                .min(Comparator.comparing(position -> position.skipRepeats().isEmpty()))
                 .ifPresent(this::nextStep);
     }
 
     private void nextStep(PositionLag stalled) {
-        String row = stalled.key().row();
         long waiting = Math.max(stalled.offset(), stalled.queueStart().orElse(0L));
         String consumer = consumer(stalled);
         terminal.say("The group waits at offset " + waiting + " of " + queue(stalled) + ". "
                 + (consumer.isEmpty()
                         ? "No consumer is known to have that queue; check that all have the same subscriptions."
                         : "Check the log and threads of the consumer" + consumer + ", or restart it."));
+        stalled.skipRepeats().ifPresent(repeats -> offerSkip(stalled, waiting, repeats));
+    }
+
+    private void offerSkip(PositionLag stalled, long waiting, long repeats) {
+        String row = stalled.key().row();
+        terminal.say("The consumer has not finished that message. A skip drops it, and repeats "
+                + (repeats == 0
+                        ? "no other."
+                        : "the " + ChangePlan.count(repeats, "message") + " after it, up to offset "
+                                + (waiting + repeats) + ", which the consumer may have processed."));
         List<String> words = new ArrayList<>(
                 List.of("offsets", "reset", "--group", RowKey.group(row), "--topic", RowKey.topic(row)));
         if (!RowKey.broker(row).isEmpty()) {

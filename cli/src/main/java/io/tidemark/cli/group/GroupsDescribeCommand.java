@@ -7,6 +7,7 @@ import io.tidemark.cli.history.DeletedGroups;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.PositionRows;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.time.Durations;
 import io.tidemark.client.GroupDescription;
 import io.tidemark.client.GroupLagDescription;
 import io.tidemark.client.GroupPosition;
@@ -16,13 +17,16 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code tidemark groups describe}. */
@@ -46,6 +50,13 @@ final class GroupsDescribeCommand implements Callable<Integer> {
     @Mixin
     private final LagOptions options = new LagOptions();
 
+    @Option(
+            names = "--idle",
+            paramLabel = "DURATION",
+            converter = Durations.Converter.class,
+            description = "Only positions that have not moved for this long, such as 30m or 7d.")
+    private @Nullable Duration idle;
+
     @Mixin
     private final OutputOption output = new OutputOption();
 
@@ -67,7 +78,7 @@ final class GroupsDescribeCommand implements Callable<Integer> {
             printWithLag(group, view.lag().get());
             return ExitCode.DONE;
         }
-        if (!options.isPlain() && !group.positions().isEmpty()) {
+        if (!(options.isPlain() && idle == null) && !group.positions().isEmpty()) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
                     "the node is too old to filter or sort. Upgrade the nodes, or leave out those options.");
@@ -92,10 +103,10 @@ final class GroupsDescribeCommand implements Callable<Integer> {
         Stream<PositionLag> unread =
                 lag.queuesWithoutOffset().stream().filter(queue -> queue.cause().isPresent());
         List<PositionLag> selected =
-                options.select(Stream.concat(lag.positions().stream(), unread).toList(), servers);
+                options.select(Stream.concat(lag.positions().stream(), unread).toList(), idle, servers);
         Map<PositionKey, GroupPosition> positions =
                 group.positions().stream().collect(Collectors.toMap(GroupPosition::key, position -> position));
-        List<PositionLag> withoutOffset = options.select(lag.queuesWithoutOffset(), servers);
+        List<PositionLag> withoutOffset = options.select(lag.queuesWithoutOffset(), idle, servers);
         try (PositionRows rows =
                 new PositionRows(output, terminal, group.revision(), LagCells.positionColumns(output))) {
             for (PositionLag position : selected) {

@@ -6,6 +6,7 @@ import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.GroupSelection;
 import io.tidemark.client.GroupFilter;
 import io.tidemark.client.GroupLag;
 import io.tidemark.client.GroupSummary;
@@ -41,6 +42,9 @@ final class GroupsListCommand implements Callable<Integer> {
     private final Servers servers = new Servers();
 
     @Mixin
+    private final GroupSelection selection = new GroupSelection();
+
+    @Mixin
     private final LagOptions options = new LagOptions();
 
     @Mixin
@@ -55,11 +59,11 @@ final class GroupsListCommand implements Callable<Integer> {
         GroupFilter filter = options.groupFilter();
         try (TidemarkClient client = servers.client()) {
             try {
-                printWithLag(client.lag().groups(filter).stream()
+                printWithLag(selection.list(client, filter).stream()
                         .filter(group -> options.admits(ShownStatus.of(group)))
                         .toList());
             } catch (RefusedException olderNode) {
-                if (!options.isPlain()) {
+                if (!options.isPlain() || selection.isGiven()) {
                     throw olderNode;
                 }
                 printWithoutLag(client.listGroups());

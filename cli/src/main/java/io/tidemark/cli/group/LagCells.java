@@ -26,7 +26,16 @@ final class LagCells {
         return columns(
                 output,
                 List.of("consumers", "deadLetters"),
-                List.of("deadLettersPerMinute", "expired", "unknownMillis", "causes", "stranded"));
+                List.of(
+                        "deadLettersPerMinute",
+                        "expired",
+                        "unknownMillis",
+                        "causes",
+                        "stranded",
+                        "uncommitted",
+                        "inPerSecond",
+                        "outPerSecond",
+                        "catchUpMillis"));
     }
 
     /** Returns the names of a position's columns. */
@@ -34,7 +43,16 @@ final class LagCells {
         return columns(
                 output,
                 List.of("queueEnd", "client"),
-                List.of("clientAddress", "consumers", "expired", "unknownMillis", "cause", "stranded"));
+                List.of(
+                        "clientAddress",
+                        "consumers",
+                        "expired",
+                        "unknownMillis",
+                        "cause",
+                        "stranded",
+                        "uncommitted",
+                        "skipRepeats",
+                        "filters"));
     }
 
     /** A table shows the lag in time as text such as {@code 12m5s}, and leaves out what its status and notes say. */
@@ -58,6 +76,10 @@ final class LagCells {
                             ? null
                             : String.join(" ", group.causes().keySet()));
             cells.add(group.stranded().orElse(null));
+            cells.add(group.uncommitted().orElse(null));
+            cells.add(group.inPerSecond().orElse(null));
+            cells.add(group.outPerSecond().orElse(null));
+            cells.add(group.catchUpTime().map(Duration::toMillis).orElse(null));
         }
         return cells;
     }
@@ -73,6 +95,9 @@ final class LagCells {
             cells.add(position.unknownFor().map(Duration::toMillis).orElse(null));
             cells.add(position.cause().orElse(null));
             cells.add(position.stranded().orElse(null));
+            cells.add(position.uncommitted().orElse(null));
+            cells.add(position.skipRepeats().orElse(null));
+            cells.add(position.filters().isEmpty() ? null : new FreeText(String.join("; ", position.filters())));
         }
         return cells;
     }

@@ -3,7 +3,6 @@ package io.tidemark.cli.group;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.plan.PositionChoice;
-import io.tidemark.cli.time.Durations;
 import io.tidemark.client.GroupFilter;
 import io.tidemark.client.PositionLag;
 import io.tidemark.client.TidemarkException;
@@ -59,13 +58,6 @@ final class LagOptions {
     private List<Status> statuses = List.of();
 
     @Option(
-            names = "--idle",
-            paramLabel = "DURATION",
-            converter = Durations.Converter.class,
-            description = "Only those that have not moved for this long, such as 30m or 7d.")
-    private @Nullable Duration idle;
-
-    @Option(
             names = "--sort",
             paramLabel = "ORDER",
             description = "name (the default), lag (largest first) or worst (by status, then by lag).")
@@ -73,7 +65,7 @@ final class LagOptions {
 
     /** Returns whether no option changes the result, so that a node without lag can supply it too. */
     boolean isPlain() {
-        return topic.isEmpty() && broker.isEmpty() && statuses.isEmpty() && idle == null && sort == Sort.name;
+        return topic.isEmpty() && broker.isEmpty() && statuses.isEmpty() && sort == Sort.name;
     }
 
     /** Returns the part of the filter that a node applies. The caller must also apply {@link #admits}. */
@@ -87,10 +79,9 @@ final class LagOptions {
                         });
         filter = topic.map(filter::ofTopic).orElse(filter);
         filter = broker.map(filter::onBroker).orElse(filter);
-        filter = (statuses.size() == 1 && statuses.get(0) != Status.UNKNOWN)
+        return (statuses.size() == 1 && statuses.get(0) != Status.UNKNOWN)
                 ? filter.withStatus(GroupStatus.valueOf(statuses.get(0).name()))
                 : filter;
-        return idle == null ? filter : filter.idleFor(idle);
     }
 
     boolean admits(ShownStatus shown) {
@@ -101,7 +92,7 @@ final class LagOptions {
     }
 
     /** Filters and sorts a group's positions. A position whose last move is unknown counts as idle. */
-    List<PositionLag> select(List<PositionLag> positions, Servers servers)
+    List<PositionLag> select(List<PositionLag> positions, @Nullable Duration idle, Servers servers)
             throws TidemarkException, CommandFailedException {
         PositionChoice choice =
                 new PositionChoice(Optional.empty(), topic, servers.brokerInPositions(broker), Set.of());

@@ -5,6 +5,7 @@ import io.tidemark.client.PositionLag;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagCause;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +60,7 @@ record ShownStatus(
 
     /** Returns the rank in the nodes' order {@code worst}. */
     int severity() {
-        boolean abandoned = has(LagCause.UNSUBSCRIBED) || has(LagCause.REMOVED_QUEUE);
+        boolean abandoned = Arrays.stream(LagCause.values()).anyMatch(cause -> cause.isAbandoned() && has(cause));
         return Math.max(
                 status.severity(),
                 (unknown || deadLetters || expired || abandoned) ? GroupStatus.LAGGING.severity() : 0);
@@ -79,6 +80,9 @@ record ShownStatus(
         }
         if (isHealthyStatus() && has(LagCause.REMOVED_QUEUE)) {
             return status + ", but unread messages in removed queues";
+        }
+        if (isHealthyStatus() && has(LagCause.RESET_LOST)) {
+            return status + ", but a reset was lost";
         }
         return causes.isEmpty() ? status.name() : status + " (" + String.join(", ", causes.keySet()) + ")";
     }

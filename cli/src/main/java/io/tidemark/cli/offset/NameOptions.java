@@ -5,6 +5,7 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.client.TidemarkException;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -39,6 +40,18 @@ final class NameOptions {
                     "The broker that hosts the queues. Default: the cluster's default broker, unless the command states otherwise.")
     private Optional<String> broker = Optional.empty();
 
+    /** The groups that a command has selected instead of {@code --group}, or empty for all. */
+    private Optional<Set<String>> among = Optional.empty();
+
+    void restrictTo(Set<String> groups) {
+        among = Optional.of(groups);
+    }
+
+    /** Returns the selected positions on one broker, or on all. */
+    PositionChoice on(Optional<String> onBroker, Set<Integer> queues) {
+        return new PositionChoice(group, topic, onBroker, queues, among);
+    }
+
     Optional<String> group() {
         return group;
     }
@@ -69,7 +82,7 @@ final class NameOptions {
 
     /** Returns the selected positions, which are those on all brokers without {@code --broker}. */
     PositionChoice onAnyBroker(Servers servers, QueueOption queues) throws TidemarkException, CommandFailedException {
-        return new PositionChoice(group, topic, namedBroker(servers), queues.queues());
+        return on(namedBroker(servers), queues.queues());
     }
 
     /** Throws a {@link ParameterException} with the given message unless the condition holds. */

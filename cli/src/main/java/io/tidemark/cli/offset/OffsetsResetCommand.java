@@ -10,6 +10,7 @@ import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.BatchedCommits;
 import io.tidemark.cli.plan.Batches;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.GroupSelection;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.QueueBounds;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +40,7 @@ import picocli.CommandLine.Option;
                     + "it are rejected, so a running consumer cannot undo the reset. A broker that is attached through the broker"
                     + " plug-in passes the reset on to running consumers. The command waits up to 5 s for that, and names those that have not picked it up."
                     + " The consumers of other brokers need a restart."
-                    + " Moves all queues of a topic, or only those in --queue; --all-topics covers all topics.",
+                    + " Moves all queues of a topic, or only those in --queue; --all-topics covers all topics. --match and --idle select several groups instead of --group.",
             "Without --broker, --to-offset and --shift apply to the default broker, or else to the brokers that have a"
                     + " matching position. The other targets apply to all brokers. --to-datetime, --by-duration, --to-earliest and --to-latest ask the brokers,"
                     + " which must be attached through the broker plug-in. They also create the positions of a group that is new to --topic."
@@ -75,6 +77,9 @@ final class OffsetsResetCommand implements Callable<Integer> {
                             + " several batches, and one undo covers them all.")
     private boolean allGroups;
 
+    @Mixin
+    private final GroupSelection selection = new GroupSelection();
+
     @ArgGroup(multiplicity = "1", exclusive = true)
     private ResetTarget target = new ResetTarget();
 
@@ -98,6 +103,11 @@ final class OffsetsResetCommand implements Callable<Integer> {
     public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         requireChoice();
         try (TidemarkClient client = servers.client()) {
+            if (selection.isGiven()) {
+                names.restrictTo(selection.require(client).stream()
+                        .map(group -> group.summary().group())
+                        .collect(Collectors.toSet()));
+            }
             Optional<PastOffsets> past = target.asOf().isEmpty()
                     ? Optional.empty()
                     : Optional.of(PastOffsets.read(
@@ -114,7 +124,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
                         "there is no such position. 'tidemark groups describe' lists a group's positions. "
                                 + "To create positions, use --topic with --to-earliest or --to-latest, or name them with --broker, --topic and --queue.");
             }
-            if (!allGroups && plan.moves().size() > CommitOffsetsBody.POSITIONS_MAX) {
+            if (!hasSeveralGroups() && plan.moves().size() > CommitOffsetsBody.POSITIONS_MAX) {
                 throw new CommandFailedException(
                         ExitCode.FAILED,
                         "a reset moves at most " + CommitOffsetsBody.POSITIONS_MAX
@@ -147,17 +157,24 @@ final class OffsetsResetCommand implements Callable<Integer> {
             throws TidemarkException, CommandFailedException, InterruptedException {
         Operation operation = client.operation(reason.text());
         List<PlannedMove> moves = plan.moves();
-        return allGroups && Batches.next(moves, 0, moves.size()).size() < moves.size()
+        return hasSeveralGroups() && Batches.next(moves, 0, moves.size()).size() < moves.size()
                 ? new BatchedCommits(client, terminal, operation, undo, true)
                         .overwrite(moves, brokers)
                         .revision()
                 : operation.reset(plan.wanted()).revision();
     }
 
+    private boolean hasSeveralGroups() {
+        return allGroups || selection.isGiven();
+    }
+
     private void requireChoice() {
         names.require(!allTopics || names.topic().isEmpty(), "--topic and --all-topics are mutually exclusive");
         names.require(target.toOffset().orElse(0L) >= 0, "--to-offset is negative, expected 0 or more");
-        if (allGroups) {
+        if (selection.isGiven()) {
+            names.require(names.group().isEmpty() && !allGroups, "--match and --idle replace --group and --all-groups");
+            names.require(names.topic().isPresent() || allTopics, "--topic or --all-topics is missing");
+        } else if (allGroups) {
             names.require(target.asOf().isPresent(), "--all-groups needs --as-of");
             names.require(names.group().isEmpty(), "--group and --all-groups are mutually exclusive");
             names.require(

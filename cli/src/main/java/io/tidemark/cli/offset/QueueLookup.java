@@ -230,7 +230,8 @@ final class QueueLookup {
 
     private static ServerAddress address(BrokerStatus broker) throws CommandFailedException {
         try {
-            return ServerAddress.parse(broker.owner());
+            // RocketMQ joins brokerIP1 and the port without brackets, also for an IPv6 address.
+            return ServerAddress.parse(broker.owner().replaceFirst("^([^\\[]*:.*):([0-9]+)$", "[$1]:$2"));
         } catch (IllegalArgumentException e) {
             throw new CommandFailedException(
                     ExitCode.FAILED,

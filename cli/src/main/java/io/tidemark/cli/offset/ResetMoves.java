@@ -88,7 +88,11 @@ final class ResetMoves {
                 + " that were bookmarked at " + bookmark.time() + ".");
         return toSaved(
                 new PositionChoice(
-                        choice.group().or(bookmark::group), choice.topic(), choice.broker(), choice.queues()),
+                        choice.group().or(bookmark::group),
+                        choice.topic(),
+                        choice.broker(),
+                        choice.queues(),
+                        choice.among()),
                 saved,
                 DeletedTopics.since(client.history(), terminal, bookmark));
     }
@@ -114,13 +118,14 @@ final class ResetMoves {
         // The group's other queues show which brokers have the topic.
         List<PositionKey> keys = namesEachQueue(choice)
                 ? namedQueues(choice)
-                : present.chosen(new PositionChoice(choice.group(), choice.topic(), choice.broker(), Set.of())).stream()
+                : present.chosen(names.on(choice.broker(), Set.of())).stream()
                         .map(GroupPosition::key)
                         .toList();
         QueueLookup lookup = new QueueLookup(inQueue, client.listBrokers(), access, servers, terminal);
-        List<Position> wanted = keys.isEmpty() && choice.topic().isPresent()
-                ? lookup.resolveFirst(choice)
-                : lookup.resolve(keys, choice);
+        List<Position> wanted =
+                keys.isEmpty() && choice.topic().isPresent() && choice.group().isPresent()
+                        ? lookup.resolveFirst(choice)
+                        : lookup.resolve(keys, choice);
         if (!wanted.isEmpty()) {
             terminal.say("The target is " + inQueue.meaning() + ".");
         }
@@ -128,7 +133,9 @@ final class ResetMoves {
     }
 
     private static boolean namesEachQueue(PositionChoice choice) {
-        return !choice.queues().isEmpty() && choice.broker().isPresent();
+        return choice.group().isPresent()
+                && !choice.queues().isEmpty()
+                && choice.broker().isPresent();
     }
 
     /** Returns the queues in {@code --queue}, which may have no position yet. */
@@ -165,7 +172,8 @@ final class ResetMoves {
         for (GroupPosition position : present.chosen(choice)) {
             moves.add(new PlannedMove(position.key(), position.offset(), target.from(position.offset())));
         }
-        List<PositionKey> gained = moves.isEmpty() ? List.of() : queuesWithoutPosition(choice);
+        List<PositionKey> gained =
+                moves.isEmpty() || choice.group().isEmpty() ? List.of() : queuesWithoutPosition(choice);
         if (target.toOffset().isPresent()) {
             gained.forEach(key ->
                     moves.add(new PlannedMove(key, null, target.toOffset().get())));
@@ -195,7 +203,7 @@ final class ResetMoves {
     }
 
     private PositionChoice choiceOf(Optional<String> broker) {
-        return new PositionChoice(names.group(), names.topic(), broker, queues.queues());
+        return names.on(broker, queues.queues());
     }
 
     /** Reads the file. If it names no brokers, {@code --broker} assigns one; otherwise it selects among them. */

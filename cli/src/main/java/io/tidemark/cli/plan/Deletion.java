@@ -6,6 +6,7 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.exit.FailureReport;
 import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.OffsetSelection;
 import io.tidemark.client.Operation;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Deletes positions by group or topic. The plan shows the current matches; the leader deletes those that match when it
@@ -62,6 +64,20 @@ public final class Deletion {
         }
     }
 
+    /** Prints the positions of several groups, and deletes them as one operation if {@code --execute} was given. */
+    public void carryOut(Set<String> groups, PlanOptions plans, ReasonOption reason)
+            throws TidemarkException, CommandFailedException, IOException, InterruptedException {
+        ChangePlan plan = plan(new PositionChoice(
+                Optional.empty(), Optional.empty(), Optional.empty(), Set.of(), Optional.of(groups)));
+        AffectedBrokers brokers = AffectedBrokers.read(client, plan);
+        brokers.report(terminal, AffectedBrokers.Change.DELETE);
+        UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
+        terminal.say("Selected " + ChangePlan.count(groups.size(), "group") + ".");
+        if (plans.approves(terminal, plan, brokers)) {
+            deleteGroups(plan, OffsetSelection::onAllBrokers, brokers.attachedNames(), reason, undo);
+        }
+    }
+
     /** Plans the deletion of the positions that match now. */
     public ChangePlan plan(PositionChoice choice) throws TidemarkException {
         return ChangePlan.of(new PresentOffsets(client, terminal)
@@ -77,12 +93,24 @@ public final class Deletion {
      * @param broker the name in position keys
      */
     public void deleteGroups(ChangePlan plan, String broker, ReasonOption reason, UndoAdvice undo)
-            throws CommandFailedException {
+            throws CommandFailedException, InterruptedException {
+        deleteGroups(plan, group -> group.onBroker(broker), Set.of(), reason, undo);
+    }
+
+    /** @param attached the brokers that must keep up with the deletions */
+    private void deleteGroups(
+            ChangePlan plan,
+            UnaryOperator<OffsetSelection> scope,
+            Set<String> attached,
+            ReasonOption reason,
+            UndoAdvice undo)
+            throws CommandFailedException, InterruptedException {
         Map<String, PositionKey> anyByGroup = new TreeMap<>();
         plan.moves().forEach(move -> anyByGroup.put(RowKey.group(move.key().row()), move.key()));
         Operation operation = client.operation(reason.text());
         long deleted = 0;
         long recorded = 0;
+        long awaited = 0;
         long revision = 0;
         try (Progress progress = new Progress(terminal, "deleting", plan.moves().size())) {
             for (Map.Entry<String, PositionKey> group : anyByGroup.entrySet()) {
@@ -90,8 +118,11 @@ public final class Deletion {
                     undo.awaitRecorded(group.getValue());
                     recorded = deleted;
                 }
-                ChangeAnswer response =
-                        operation.delete(OffsetSelection.ofGroup(group.getKey()).onBroker(broker));
+                if (!attached.isEmpty() && deleted - awaited >= BrokerBacklog.BATCH_POSITIONS_MAX) {
+                    awaitBrokers(attached);
+                    awaited = deleted;
+                }
+                ChangeAnswer response = operation.delete(scope.apply(OffsetSelection.ofGroup(group.getKey())));
                 deleted += response.changed();
                 revision = response.changed() > 0 ? response.revision() : revision;
                 progress.advance(response.changed());
@@ -112,6 +143,18 @@ public final class Deletion {
                         + revision + ".");
                 undo.print(revision);
             }
+        }
+    }
+
+    private void awaitBrokers(Set<String> names)
+            throws TidemarkException, CommandFailedException, InterruptedException {
+        Optional<BrokerStatus> behind = BrokerBacklog.awaitSpace(client, names, BrokerBacklog.TIMEOUT);
+        if (behind.isPresent()) {
+            throw new CommandFailedException(
+                    ExitCode.FAILED,
+                    "broker " + behind.get().name() + " has not confirmed the deletions for "
+                            + BrokerBacklog.TIMEOUT.toSeconds()
+                            + " s. Check its plug-in's log, then run the same command again to delete the rest.");
         }
     }
 }

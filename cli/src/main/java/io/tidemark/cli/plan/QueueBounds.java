@@ -12,8 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Warns of planned offsets that are outside their queues, going by the latest reports of the attached brokers. */
+/** Warns of planned offsets that are outside their queues, or before what consumers have read, going by the latest reports of the attached brokers. */
 public final class QueueBounds {
 
     /** Each group costs one read. */
@@ -55,10 +56,27 @@ public final class QueueBounds {
             terminal.say(
                     "Warning: " + ChangePlan.count(warnings.size(), "offset") + " in all are outside their queues.");
         }
+        long repeats = moves.stream()
+                .mapToLong(move -> furtherRepeats(move, queues.get(move.key())))
+                .sum();
+        if (repeats > 0) {
+            terminal.say("Running consumers have read " + ChangePlan.count(repeats, "message")
+                    + " after the new offsets that they have not committed. They get those again, too.");
+        }
         if (unchecked > 0) {
             terminal.say("Not checked against the queue's start and end, which are unknown: "
                     + ChangePlan.count(unchecked, "position") + ".");
         }
+    }
+
+    /** Returns the messages that a move repeats beyond those between the old and the new offset. */
+    private static long furtherRepeats(PlannedMove move, @Nullable PositionLag queue) {
+        return queue == null
+                ? 0
+                : Math.max(
+                        0,
+                        queue.uncommitted().orElse(0L)
+                                - Math.max(0, move.wanted().offset() - queue.offset()));
     }
 
     private static List<String> groups(List<PlannedMove> moves) {

@@ -1,5 +1,5 @@
 /**
- * Suggestions for mistyped settings, commands and options. Internal: not part of the Java API. Uses no other Tidemark
+ * Matching of typed names: suggestions for typos, and patterns for groups. Internal: not part of the Java API. Uses no other Tidemark
  * package.
  */
 @NullMarked

@@ -61,7 +61,10 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
                 new LagScenario("lag-" + Distribution.V4_9.version(), Distribution.V4_9, 8),
                 new CausesScenario(
                         "lag-causes", Distribution.V5_5, Runtime.version().feature()),
-                new CausesScenario("lag-causes-" + Distribution.V4_9.version(), Distribution.V4_9, 8));
+                new CausesScenario("lag-causes-" + Distribution.V4_9.version(), Distribution.V4_9, 8),
+                new ReadingScenario(
+                        "lag-reading", Distribution.V5_5, Runtime.version().feature()),
+                new ReadingScenario("lag-reading-" + Distribution.V4_9.version(), Distribution.V4_9, 8));
     }
 
     @Override

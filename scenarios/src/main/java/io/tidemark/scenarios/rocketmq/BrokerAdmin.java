@@ -75,6 +75,14 @@ public final class BrokerAdmin {
     }
 
     /** Deletes a group with its offsets, as {@code mqadmin deleteSubGroup --removeOffset true} does. */
+    /** Sets {@code consumeEnable=false}. */
+    public void pauseGroup(String group) throws IOException {
+        remoting.callWithJson(
+                address,
+                RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
+                Map.of("groupName", group, "consumeEnable", false));
+    }
+
     public void deleteGroup(String group) throws IOException {
         // Version 4 and version 5 name the flag differently.
         remoting.call(

@@ -25,7 +25,7 @@ record BrokerReport(@Nullable Report latest, @Nullable Report beforeRestart, lon
         return silentMillis != PositionLag.UNKNOWN;
     }
 
-    /** Returns the keys of the rows with a queue that no consumer may have taken. */
+    /** Returns the keys of the rows with a queue that no consumer may have taken, or may read. */
     List<String> unassignedRows(String broker) {
         QueueDetails details = latest == null ? null : latest.body().details();
         return details == null
@@ -33,7 +33,7 @@ record BrokerReport(@Nullable Report latest, @Nullable Report beforeRestart, lon
                 : details.causes().entrySet().stream()
                         .filter(row -> row.getValue().stream()
                                 .map(queue -> LagCause.ofCode(queue.code()))
-                                .anyMatch(cause -> cause != null && cause.isUnassigned()))
+                                .anyMatch(cause -> cause != null && (cause.isUnassigned() || cause.isRestriction())))
                         .flatMap(row -> storableKey(broker, row.getKey()).stream())
                         .toList();
     }

@@ -54,6 +54,15 @@ public final class GroupTally {
     private boolean someDeadLettersLost;
     private long expired = UNKNOWN;
     private long stranded;
+    private long uncommitted;
+
+    /** Whether a broker's last report has the group's consumers running. */
+    private boolean running;
+
+    // The sums over the reported queues: their number, their ends, and the messages that the group has yet to read.
+    private long reportedQueues;
+    private long ends;
+    private long unread;
 
     /** Null while no queue has a cause. */
     private @Nullable CauseTally causes;
@@ -80,10 +89,10 @@ public final class GroupTally {
             }
             someStatusLost |= row.hasNoLastStatus(i);
             expired = LagSum.plus(expired, row.expired(offsets.queueId(i)));
-            add(row, position, ofRow);
+            add(row, offsets.queueId(i), position, ofRow);
         }
         for (Queue queue : row.queuesWithoutOffset()) {
-            add(row, row.lastKnown(queue), ofRow);
+            add(row, queue.queueId(), row.lastKnown(queue), ofRow);
         }
         rows.add(new LagSample.Row(row.key(), ofRow.lag(), ofRow.lagMillis()));
         lastKnown.add(ofRow.lag(), ofRow.lagMillis());
@@ -91,7 +100,7 @@ public final class GroupTally {
         addBroker(row);
     }
 
-    private void add(RowLag row, PositionLag position, LagSum ofRow) {
+    private void add(RowLag row, int queueId, PositionLag position, LagSum ofRow) {
         if (position.status().severity() > status.severity()) {
             status = position.status();
         }
@@ -105,12 +114,19 @@ public final class GroupTally {
         if (!position.isReported() || !row.isUnreadDeadLetters()) {
             ofRow.add(position.lag(), position.lagMillis());
         }
+        if (position.isReported() && !row.isUnknown() && !row.isUnreadDeadLetters()) {
+            uncommitted = LagSum.plus(uncommitted, row.uncommitted(position, queueId, true));
+            reportedQueues++;
+            ends += position.queueEnd();
+            unread += position.lag() - row.uncommitted(position, queueId, false);
+        }
     }
 
     /** Adds the group's figures on the row's broker, unless another row has done so. */
     private void addBroker(RowLag row) {
         QueueDetails.Group figures = row.details().group();
         long online = row.isUnknown() ? UNKNOWN : figures.consumers();
+        running |= row.details().isPresent() && figures.consumers() != 0;
         consumers = Math.max(consumers, online);
         someConsumersUnknown |= online == UNKNOWN;
         someDeadLettersLost |= figures.deadLetters() == UNKNOWN
@@ -172,6 +188,20 @@ public final class GroupTally {
         return unknownPositions < positions || silentMillis != UNKNOWN;
     }
 
+    boolean isRunning() {
+        return running;
+    }
+
+    /** Returns when an offset last moved or was committed, in milliseconds since the epoch; 0 if that is unknown. */
+    long usedMillis() {
+        return 1_000 * Math.max(movedSeconds, committedSeconds);
+    }
+
+    /** Returns the sums from whose change the group's rates follow. */
+    GroupActivity.Totals totals(long nowMillis) {
+        return new GroupActivity.Totals(nowMillis, reportedQueues, ends, unread);
+    }
+
     boolean hasRow(String key) {
         return rows.stream().anyMatch(row -> row.key().equals(key));
     }
@@ -180,7 +210,7 @@ public final class GroupTally {
         return rows;
     }
 
-    LagSample.Group sample() {
+    LagSample.Group sample(GroupRates rates, LagLimit limit) {
         return new LagSample.Group(
                 group,
                 hasNoLastStatus() ? null : status,
@@ -190,10 +220,15 @@ public final class GroupTally {
                 consumers(),
                 deadLetters(),
                 deadLettersPerMinute,
-                expired);
+                expired,
+                new LagSample.Reading(
+                        uncommitted,
+                        rates,
+                        limit,
+                        causes == null ? Set.of() : causes.topicsByToken().keySet()));
     }
 
-    public GroupLagSummary summary(LagSeries series) {
+    public GroupLagSummary summary(LagSeries series, GroupRates rates) {
         return new GroupLagSummary(
                 group,
                 (int) rows.stream()
@@ -221,6 +256,10 @@ public final class GroupTally {
                 orNull(deadLettersPerMinute),
                 orNull(expired),
                 causes == null ? null : causes.topicsByToken(),
-                stranded == 0 ? null : stranded);
+                stranded == 0 ? null : stranded,
+                uncommitted == 0 ? null : uncommitted,
+                rates.isKnown() ? rates.inPerSecond() : null,
+                rates.isKnown() ? rates.outPerSecond() : null,
+                orNull(rates.catchUpMillis()));
     }
 }

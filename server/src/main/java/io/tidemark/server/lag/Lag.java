@@ -49,13 +49,13 @@ public final class Lag implements AutoCloseable {
     private static final long READ_TIMEOUT_SECONDS = 5;
 
     private final OffsetStore store;
-    private final int groupMetricsMax;
-    private final boolean groupTopicMetrics;
+    private final MeteredGroups metered;
     private final LongSupplier wallMillis;
     private final LongSupplier nanoClock;
     private final AtomicReference<LevelSince> level = new AtomicReference<>(new LevelSince(0, 0));
     private final Reports reports = new Reports(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     private final RecentLag recent = new RecentLag(SERIES_MAX);
+    private final GroupActivity activity = new GroupActivity();
     private final ScheduledExecutorService thread = Threads.scheduler("tidemark-lag");
     private final ReportInbox inbox;
     private volatile LagSample latest = LagSample.NONE;
@@ -71,29 +71,14 @@ public final class Lag implements AutoCloseable {
 
     private record LevelSince(int formatLevel, long millis) {}
 
-    /** Creates an instance without metrics per topic. */
-    public Lag(OffsetStore store, int groupMetricsMax) {
-        this(store, groupMetricsMax, false);
+    /** @param store a store that does not have to be open yet */
+    public Lag(OffsetStore store, MeteredGroups metered) {
+        this(store, metered, System::currentTimeMillis, System::nanoTime);
     }
 
-    /**
-     * @param store a store that does not have to be open yet
-     * @param groupMetricsMax the number of groups that get metrics of their own
-     * @param groupTopicMetrics whether those groups also get lag metrics per topic and broker
-     */
-    public Lag(OffsetStore store, int groupMetricsMax, boolean groupTopicMetrics) {
-        this(store, groupMetricsMax, groupTopicMetrics, System::currentTimeMillis, System::nanoTime);
-    }
-
-    Lag(
-            OffsetStore store,
-            int groupMetricsMax,
-            boolean groupTopicMetrics,
-            LongSupplier wallMillis,
-            LongSupplier nanoClock) {
+    Lag(OffsetStore store, MeteredGroups metered, LongSupplier wallMillis, LongSupplier nanoClock) {
         this.store = store;
-        this.groupMetricsMax = groupMetricsMax;
-        this.groupTopicMetrics = groupTopicMetrics;
+        this.metered = metered;
         this.wallMillis = wallMillis;
         this.nanoClock = nanoClock;
         this.nextScanNanos = nanoClock.getAsLong();
@@ -145,6 +130,11 @@ public final class Lag implements AutoCloseable {
         return recent.series(group, RecentLag.POINTS);
     }
 
+    /** Returns a group's rates as of the latest scan. */
+    public GroupRates rates(String group) {
+        return activity.rates(group);
+    }
+
     /** Returns the latest sample. */
     public LagSample latest() {
         return latest;
@@ -178,13 +168,15 @@ public final class Lag implements AutoCloseable {
             LagView view = view();
             if (view.isEmpty()) {
                 sampled = TableTally.NONE;
+                activity.add(view.nowMillis(), sampled.groups());
             } else if (startNanos - nextScanNanos >= 0) {
                 FrozenOffsets table = readTable();
                 sampled = TableTally.of(table, view, table::release);
+                activity.add(view.nowMillis(), sampled.groups());
                 long endNanos = nanoClock.getAsLong();
                 nextScanNanos = endNanos + SCAN_PAUSE_FACTOR * Math.max(0, endNanos - startNanos - SCAN_FREE_NANOS);
             }
-            latest = LagSample.of(sampled.groups().values(), groupMetricsMax, groupTopicMetrics);
+            latest = LagSample.of(sampled.groups().values(), metered, activity);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException | RuntimeException e) {

@@ -29,7 +29,9 @@ record Report(long token, long sequence, long receivedNanos, QueueReportBody bod
             entries += (long) details.readable().size()
                     + details.groups().size()
                     + details.rows().size()
-                    + details.causes().size();
+                    + details.causes().size()
+                    + details.reads().size()
+                    + details.filters().size();
         }
         return new Report(token, sequence, receivedNanos, body, BODY_BYTES + encoded.length + ENTRY_BYTES * entries);
     }

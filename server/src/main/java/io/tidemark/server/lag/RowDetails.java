@@ -6,11 +6,12 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueDetails;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What the details of a broker's last report say about one row. Immutable. */
 public final class RowDetails {
-    private static final RowDetails NONE = new RowDetails("", null, List.of());
+    private static final RowDetails NONE = new RowDetails("", null);
     private static final QueueDetails.Group UNKNOWN_GROUP = new QueueDetails.Group(UNKNOWN, UNKNOWN, UNKNOWN);
     private static final QueueDetails.Group QUIET_GROUP = new QueueDetails.Group(0, 0, 0);
 
@@ -18,28 +19,26 @@ public final class RowDetails {
     private final @Nullable QueueDetails details;
     private final List<QueueDetails.Position> positions;
     private final List<QueueDetails.Cause> causes;
+    private final List<QueueDetails.Read> reads;
+    private final List<String> filters;
 
-    private RowDetails(String key, @Nullable QueueDetails details, List<QueueDetails.Position> positions) {
+    private RowDetails(String key, @Nullable QueueDetails details) {
         this.key = key;
         this.details = details;
-        this.positions = positions;
-        this.causes = details == null || details.causes().isEmpty()
-                ? List.of()
-                : details.causes().getOrDefault(RowKey.topicAtGroup(key), List.of());
+        this.positions = details == null ? List.of() : ofRow(details.rows(), key);
+        this.causes = details == null ? List.of() : ofRow(details.causes(), key);
+        this.reads = details == null ? List.of() : ofRow(details.reads(), key);
+        this.filters = details == null ? List.of() : ofRow(details.filters(), key);
     }
 
     /** @param report null if the node has none */
     static RowDetails of(String key, @Nullable Report report) {
         QueueDetails details = report == null ? null : report.body().details();
-        if (details == null) {
-            return NONE;
-        }
-        return new RowDetails(
-                key,
-                details,
-                details.rows().isEmpty()
-                        ? List.of()
-                        : details.rows().getOrDefault(RowKey.topicAtGroup(key), List.of()));
+        return details == null ? NONE : new RowDetails(key, details);
+    }
+
+    private static <T> List<T> ofRow(Map<String, List<T>> byRow, String key) {
+        return byRow.isEmpty() ? List.of() : byRow.getOrDefault(RowKey.topicAtGroup(key), List.of());
     }
 
     /** Whether the report has details, and therefore lists every readable queue. */
@@ -81,5 +80,15 @@ public final class RowDetails {
     LagCause cause(int queueId) {
         QueueDetails.Cause cause = RowLag.find(causes, queueId, QueueDetails.Cause::queueId);
         return cause == null ? null : LagCause.ofCode(cause.code());
+    }
+
+    /** Returns the filters of the row's consumers if they differ, and otherwise an empty list. */
+    public List<String> filters() {
+        return filters;
+    }
+
+    /** Returns what a queue's consumer has pulled after the position's offset, or null if nothing is known. */
+    QueueDetails.@Nullable Read read(int queueId) {
+        return RowLag.find(reads, queueId, QueueDetails.Read::queueId);
     }
 }

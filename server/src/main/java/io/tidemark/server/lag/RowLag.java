@@ -6,6 +6,7 @@ import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagCause;
+import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
@@ -182,7 +183,8 @@ public final class RowLag {
             lagMillis = 0;
         } else if (backlog != null && !isUnreadDeadLetters()) {
             lagMillis = backlog.ageMillis();
-            if (activeMillis == QueueReportBody.NONE && backlog.waitingMillis() >= WAITING_MILLIS_MAX) {
+            if ((activeMillis == QueueReportBody.NONE || isRestricted(queue))
+                    && backlog.waitingMillis() >= WAITING_MILLIS_MAX) {
                 status = GroupStatus.STOPPED;
             } else if (isUnassigned(queue)
                     && activeMillis >= STARTING_MILLIS_MAX
@@ -212,7 +214,7 @@ public final class RowLag {
             boolean consumedSince =
                     !offsets.held(i) && nowMillis - movedMillis(i) < reportAgeMillis + REPORT_DELAY_MILLIS;
             long end = consumedSince ? Math.max(offset, queue.end()) : queue.end();
-            return new PositionLag(withoutLag(i), queue.start(), end, lag, 0, reportAgeMillis);
+            return explained(new Queue(queue.queueId(), queue.start(), end), withoutLag(i), lag, 0, false);
         }
         long lagMillis = backlog == null || isResetBack(i, backlog) ? UNKNOWN : backlog.ageMillis();
         GroupStatus status = isUnreadDeadLetters() ? GroupStatus.IDLE : withLag(i, queue, backlog);
@@ -225,26 +227,78 @@ public final class RowLag {
                 status, queue.start(), queue.end(), 0, 0, reportAgeMillis, LagCause.REMOVED_QUEUE, unread);
     }
 
-    /** Adds the cause to a queue with lag. Subscriptions change in a deployment, so they explain only a stuck queue. */
+    /** Adds the cause to a queue, and corrects the status that its offset alone would give it. */
     private PositionLag explained(Queue queue, GroupStatus status, long lag, long lagMillis, boolean resetWaiting) {
+        boolean stuck = status == GroupStatus.STALLED || status == GroupStatus.STOPPED;
+        LagCause cause = cause(queue, status, resetWaiting);
+        GroupStatus corrected = status;
+        if (cause == LagCause.UNSUBSCRIBED || cause == LagCause.BROADCASTING) {
+            corrected = GroupStatus.IDLE;
+        } else if (cause == LagCause.MIXED_FILTERS) {
+            corrected = GroupStatus.STALLED;
+        } else if (stuck && isRestricted(queue)) {
+            corrected = GroupStatus.STOPPED;
+        }
+        return new PositionLag(corrected, queue.start(), queue.end(), lag, lagMillis, reportAgeMillis, cause, 0);
+    }
+
+    /** Subscriptions change in a deployment, so they explain only a stuck queue. Different filters drop messages at once. */
+    private @Nullable LagCause cause(Queue queue, GroupStatus status, boolean resetWaiting) {
         LagCause reported = details.cause(queue.queueId());
         boolean stalled = status == GroupStatus.STALLED;
-        boolean dropped = reported == LagCause.UNSUBSCRIBED && (stalled || status == GroupStatus.STOPPED);
-        LagCause cause = null;
-        if (dropped || (stalled && isUnassigned(queue))) {
-            cause = reported;
+        if (isRestricted(queue)
+                || reported == LagCause.BROADCASTING
+                || (reported == LagCause.UNSUBSCRIBED && (stalled || status == GroupStatus.STOPPED))
+                || (stalled && isUnassigned(queue))) {
+            return reported;
+        } else if (!details.filters().isEmpty()) {
+            return LagCause.MIXED_FILTERS;
         } else if (resetWaiting) {
-            cause = LagCause.RESET_WAITING;
+            return LagCause.RESET_WAITING;
         }
-        return new PositionLag(
-                dropped ? GroupStatus.IDLE : status,
-                queue.start(),
-                queue.end(),
-                lag,
-                lagMillis,
-                reportAgeMillis,
-                cause,
-                0);
+        return reported == LagCause.RESET_LOST ? reported : null;
+    }
+
+    private boolean isRestricted(Queue queue) {
+        LagCause cause = details.cause(queue.queueId());
+        return cause != null && cause.isRestriction();
+    }
+
+    /**
+     * Returns how many messages of a queue's lag have been read, or 0. Those that an ordered consumer has only fetched do not
+     * count.
+     *
+     * @param alsoBlocked whether to count those of a blocked push consumer
+     */
+    public long uncommitted(PositionLag position, int queueId, boolean alsoBlocked) {
+        QueueDetails.Read read = details.read(queueId);
+        boolean counts = read != null
+                && (read.kind() == QueueDetails.Read.UNCOMMITTED
+                        || (alsoBlocked && read.kind() == QueueDetails.Read.BLOCKED));
+        return read != null && counts ? pulledOfLag(position, read) : 0;
+    }
+
+    /**
+     * Returns the most messages that a skip of a queue's waiting message makes its consumer process again.
+     * {@link PositionLag#UNKNOWN} unless the consumer was given that message, and has not finished it.
+     */
+    public long skipRepeats(PositionLag position, int queueId) {
+        QueueDetails.Read read = details.read(queueId);
+        if (read == null
+                || position.status() != GroupStatus.STALLED
+                || position.cause() != null
+                || pulledOfLag(position, read) == 0) {
+            return UNKNOWN;
+        } else if (read.kind() == QueueDetails.Read.BLOCKED) {
+            return pulledOfLag(position, read) - 1;
+        }
+        return read.kind() == QueueDetails.Read.BLOCKED_IN_ORDER ? 0 : UNKNOWN;
+    }
+
+    private static long pulledOfLag(PositionLag position, QueueDetails.Read read) {
+        return position.isReported()
+                ? Math.max(0, position.lag() - Math.max(0, position.queueEnd() - read.pulled()))
+                : 0;
     }
 
     private boolean isUnassigned(Queue queue) {

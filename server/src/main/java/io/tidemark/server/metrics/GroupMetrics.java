@@ -2,6 +2,7 @@ package io.tidemark.server.metrics;
 
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.server.lag.GroupRates;
 import io.tidemark.server.lag.LagSample;
 import io.tidemark.server.lag.LagSample.Group;
 import io.tidemark.server.lag.LagSample.Row;
@@ -9,6 +10,7 @@ import io.tidemark.server.lag.PositionLag;
 import io.tidemark.server.request.BrokerNames;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -18,6 +20,8 @@ import java.util.function.ToLongFunction;
 final class GroupMetrics {
     private static final String GROUPS = "tidemark_groups";
     private static final String OMITTED = "tidemark_groups_omitted";
+    private static final String OMITTED_RUNNING = "tidemark_groups_omitted_running";
+    private static final String CAUSE = "tidemark_group_cause";
     private static final String STATUS = "tidemark_group_status";
     private static final String UNKNOWN = "tidemark_groups_unknown";
 
@@ -44,8 +48,14 @@ final class GroupMetrics {
         sample.statuses().forEach((status, count) -> line(GROUPS, '{' + label(status) + '}', count));
         header(UNKNOWN, "Consumer groups whose status is unknown because a broker does not report");
         line(UNKNOWN, "", sample.unknown());
-        header(OMITTED, "Groups that have no series of their own because of groupMetricsMax or permissions");
+        header(OMITTED, "Groups that have no series of their own because of settings or permissions");
         line(OMITTED, "", sample.omitted());
+        header(OMITTED_RUNNING, "Running groups that have no series of their own because of groupMetricsMax");
+        line(OMITTED_RUNNING, "", sample.omittedRunning());
+        header(CAUSE, "1 for each reason why the group does not read its messages");
+        for (Group group : sample.worst()) {
+            group.reading().causes().forEach(cause -> line(CAUSE, '{' + label(group) + ",cause=\"" + cause + "\"}", 1));
+        }
         header(STATUS, "1 for the group's current or last known status");
         for (Group group : sample.worst()) {
             if (group.status() != null) {
@@ -59,12 +69,45 @@ final class GroupMetrics {
         perGroup("dead_letters", "Messages that have entered the group's dead-letter queues", Group::deadLetters);
         perGroup("dead_letters_per_minute", "New dead letters, as a mean of 5 minutes", Group::deadLettersPerMinute);
         perGroup("expired_messages", "Messages recently deleted before the group read them", Group::expired);
+        perGroup(
+                "uncommitted_messages",
+                "Messages read but not committed",
+                group -> group.reading().uncommitted());
+        perGroup(
+                "lag_limit_messages",
+                "The group's limit in groupLagLimits",
+                group -> group.reading().limit().messages());
+        perGroup(
+                "lag_limit_seconds",
+                "The group's limit in groupLagLimits",
+                group -> group.reading().limit().millis());
+        perGroup(
+                "catch_up_seconds",
+                "Time until no message is unread",
+                group -> group.reading().rates().catchUpMillis());
+        rate(
+                "tidemark_group_messages_in_per_second",
+                "Messages that enter the group's queues",
+                GroupRates::inPerSecond);
+        rate("tidemark_group_messages_out_per_second", "Messages that the group reads", GroupRates::outPerSecond);
         perRow("topic_lag_messages", "Messages after the group's offsets in one topic of one broker", Row::lag);
         perRow("topic_lag_seconds", "Age of the oldest of those messages", Row::lagMillis);
     }
 
     private void perGroup(String suffix, String help, ToLongFunction<Group> value) {
         gauge(suffix, help, sample.worst(), GroupMetrics::label, value);
+    }
+
+    private void rate(String name, String help, ToDoubleFunction<GroupRates> value) {
+        header(name, help);
+        for (Group group : sample.worst()) {
+            if (group.reading().rates().isKnown()) {
+                line(
+                        name,
+                        '{' + label(group) + '}',
+                        value.applyAsDouble(group.reading().rates()));
+            }
+        }
     }
 
     private void perRow(String suffix, String help, ToLongFunction<Row> value) {

@@ -2,8 +2,10 @@ package io.tidemark.server.settings;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.core.protocol.HostPort;
+import io.tidemark.core.spelling.GroupPattern;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.history.HistorySettings;
+import io.tidemark.server.lag.MeteredGroups;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +100,12 @@ final class Keys {
     final TlsFileKeys tlsHttp = tlsFiles("tls.http");
 
     final Setting<Integer> groupMetricsMax = number("groupMetricsMax", 1_000, "groups", 0, 100_000);
+    final Setting<List<GroupPattern>> groupMetricsInclude =
+            add(Setting.optional("groupMetricsInclude", "*", Kinds.GROUP_PATTERNS_KIND));
+    final Setting<List<GroupPattern>> groupMetricsExclude =
+            add(Setting.optional("groupMetricsExclude", "", Kinds.GROUP_PATTERNS_KIND));
+    final Setting<List<MeteredGroups.Limit>> groupLagLimits =
+            add(Setting.optional("groupLagLimits", "", Kinds.LAG_LIMITS_KIND));
     final Setting<Boolean> groupTopicMetrics = add(Setting.optional("groupTopicMetrics", "false", Kinds.BOOLEAN_KIND));
     final Setting<Integer> slowCommitMillis = number("slowCommitMillis", 1_000, "milliseconds", 0, ONE_MINUTE_MILLIS);
 

@@ -2,10 +2,15 @@ package io.tidemark.server.settings;
 
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.HostPort;
+import io.tidemark.core.spelling.GroupPattern;
 import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.server.lag.LagLimit;
+import io.tidemark.server.lag.MeteredGroups;
+import io.tidemark.server.lag.PositionLag;
 import io.tidemark.server.settings.Setting.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +18,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The value types of settings. A reader throws {@link IllegalArgumentException} for invalid text. */
 final class Kinds {
@@ -24,6 +32,8 @@ final class Kinds {
 
     /** 0.0.0.0, ::, 0 and all other ways to write zero. */
     private static final Pattern WILDCARD = Pattern.compile("[0.:]+");
+
+    private static final Pattern LAG_LIMIT = Pattern.compile("([^:\\s]+)\\s*:\\s*([0-9]{1,10})\\s*([smhd]?)");
 
     static final Kind<String> NODE_ID_KIND =
             new Kind<>("a name of 1 to 64 letters, digits, '.', '_' or '-'", Kinds::nodeId);
@@ -48,6 +58,14 @@ final class Kinds {
             "1 to " + MEMBERS_MAX
                     + " distinct members as name=host:port, separated by commas, with hosts that the others can reach",
             Kinds::members);
+
+    static final Kind<List<GroupPattern>> GROUP_PATTERNS_KIND = new Kind<>(
+            "group names separated by commas, in which * stands for any text and ? for one character",
+            text -> items(text).map(GroupPattern::new).toList());
+    static final Kind<List<MeteredGroups.Limit>> LAG_LIMITS_KIND = new Kind<>(
+            "PATTERN:LIMIT separated by commas, with a number of messages or a time in s, m, h or d, such as"
+                    + " billing*:10000,*:30m",
+            text -> items(text).map(Kinds::lagLimit).toList());
 
     private Kinds() {}
 
@@ -139,6 +157,24 @@ final class Kinds {
         }
         requireValue(members.size() <= MEMBERS_MAX);
         return List.copyOf(members);
+    }
+
+    private static Stream<String> items(String text) {
+        return Arrays.stream(text.split(",", -1)).map(String::strip).filter(item -> !item.isEmpty());
+    }
+
+    private static MeteredGroups.Limit lagLimit(String text) {
+        Matcher parts = LAG_LIMIT.matcher(text);
+        requireValue(parts.matches());
+        long number = Long.parseLong(parts.group(2));
+        LagLimit limit = switch (parts.group(3)) {
+            case "" -> new LagLimit(number, PositionLag.UNKNOWN);
+            case "s" -> new LagLimit(PositionLag.UNKNOWN, TimeUnit.SECONDS.toMillis(number));
+            case "m" -> new LagLimit(PositionLag.UNKNOWN, TimeUnit.MINUTES.toMillis(number));
+            case "h" -> new LagLimit(PositionLag.UNKNOWN, TimeUnit.HOURS.toMillis(number));
+            default -> new LagLimit(PositionLag.UNKNOWN, TimeUnit.DAYS.toMillis(number));
+        };
+        return new MeteredGroups.Limit(new GroupPattern(parts.group(1)), limit);
     }
 
     private static void requireValue(boolean good) {

@@ -1,6 +1,7 @@
 package io.tidemark.server.settings;
 
 import io.tidemark.raft.StoreSettings;
+import io.tidemark.server.lag.MeteredGroups;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,8 +13,7 @@ import java.util.Optional;
  *
  * @param brokerName the broker whose positions are the default table, or "" if it is not set
  * @param slowCommit the latency from which a commit is logged as slow; zero disables that log
- * @param groupMetricsMax the most groups that get metrics of their own
- * @param groupTopicMetrics whether those groups also get lag metrics per topic and broker
+ * @param meteredGroups the groups that get metrics of their own
  * @param listen the client port
  * @param accounts the accounts file; empty if every request is allowed
  * @param http the HTTP listener
@@ -24,8 +24,7 @@ import java.util.Optional;
 public record ServerSettings(
         String brokerName,
         Duration slowCommit,
-        int groupMetricsMax,
-        boolean groupTopicMetrics,
+        MeteredGroups meteredGroups,
         ListenSettings listen,
         Optional<Path> accounts,
         HttpSettings http,

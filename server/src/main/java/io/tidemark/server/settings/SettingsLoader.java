@@ -5,6 +5,7 @@ import io.tidemark.core.spelling.NearestName;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.history.HistorySettings;
+import io.tidemark.server.lag.MeteredGroups;
 import io.tidemark.server.settings.SettingsFile.Entry;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -197,8 +198,12 @@ final class SettingsLoader {
         return new ServerSettings(
                 value(keys.brokerName),
                 Duration.ofMillis(value(keys.slowCommitMillis)),
-                value(keys.groupMetricsMax),
-                value(keys.groupTopicMetrics),
+                new MeteredGroups(
+                        value(keys.groupMetricsMax),
+                        value(keys.groupTopicMetrics),
+                        value(keys.groupMetricsInclude),
+                        value(keys.groupMetricsExclude),
+                        value(keys.groupLagLimits)),
                 listen,
                 value(keys.accountsPath),
                 http,

@@ -139,7 +139,10 @@ class IncidentPageTest {
                 false,
                 Map.of(),
                 Map.of("billing", new QueueDetails.Group(1, 0, 0), "audit", new QueueDetails.Group(1, 90, 18)),
-                Map.of("orders@billing", List.of(new QueueDetails.Position(0, 0, consumer))));
+                Map.of("orders@billing", List.of(new QueueDetails.Position(0, 0, consumer))),
+                Map.of(),
+                Map.of("orders@billing", List.of(new QueueDetails.Read(0, 1_600, QueueDetails.Read.BLOCKED))),
+                Map.of());
         QueueReportBody report = new QueueReportBody(
                 false,
                 Map.of("orders", List.of(new QueueReportBody.Queue(0, 0, 5_000))),

@@ -28,6 +28,7 @@ class PageNextStepsTest extends PageInBrowser {
         ObjectNode stuck = position("", 2, STALLED)
                 .put("client", "it's\u202e$(id)")
                 .put("clientAddress", "10.0.0.5:41000")
+                .put("skipRepeats", 9)
                 .put("queueStart", 5_000);
         serve(group("a|b", STALLED).put("consumers", 2), stuck, position("", 0, OK));
 
@@ -37,6 +38,7 @@ class PageNextStepsTest extends PageInBrowser {
         assertThat(browser.text("#group-facts")).contains("2 consumers online").doesNotContain("Last commit");
         assertThat(browser.text("#positions tbody tr")).contains("it's\\u202e$(id)", "10.0.0.5:41000");
         assertThat(browser.text("#steps p")).startsWith("Consumer it's\\u202e$(id) at 10.0.0.5:41000 has queue 2");
+        assertThat(browser.text("#steps")).contains("repeats the 9 messages after it");
         assertThat(commands())
                 .containsExactly(
                         "sh bin/mqadmin consumerStatus -n \"${NAMESRV_ADDR:?}\" -g 'a|b'"
@@ -50,6 +52,9 @@ class PageNextStepsTest extends PageInBrowser {
         "reset-waiting, is waiting",
         "held, is waiting",
         "mixed-subscriptions, same subscriptions",
+        "mixed-filters, different filters",
+        "group-missing, does not exist on broker-a",
+        "paused, is paused",
         "novel, reports novel"
     })
     void stallWithAKnownCauseOffersNoSkip(String cause, String advice) throws Exception {

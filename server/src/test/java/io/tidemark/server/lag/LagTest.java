@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -43,6 +44,9 @@ class LagTest {
     /** The time of all entries in the fake store. */
     private static final long TABLE_MILLIS = 1_000;
 
+    private static final LagSample.Reading NO_READING =
+            new LagSample.Reading(0, GroupRates.UNKNOWN, LagLimit.NONE, Set.of());
+
     private final FakeOffsetStore store = new FakeOffsetStore();
     private final AtomicLong elapsedMillis = new AtomicLong();
     private final Lag lag = newLag();
@@ -50,7 +54,11 @@ class LagTest {
     private long sequence;
 
     private Lag newLag() {
-        return new Lag(store, 2, true, () -> TABLE_MILLIS + elapsedMillis.get(), () -> elapsedMillis.get() * 1_000_000);
+        return new Lag(
+                store,
+                new MeteredGroups(2, true),
+                () -> TABLE_MILLIS + elapsedMillis.get(),
+                () -> elapsedMillis.get() * 1_000_000);
     }
 
     @BeforeEach
@@ -91,7 +99,7 @@ class LagTest {
 
     /** Returns the group as a report without details gives it. */
     private static Group known(GroupStatus status, long lag, long lagMillis) {
-        return new Group(GROUP, status, lag, lagMillis, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN);
+        return new Group(GROUP, status, lag, lagMillis, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, NO_READING);
     }
 
     private void report(QueueDetails details, long activeMillis, Backlog... backlogs) {
@@ -174,7 +182,9 @@ class LagTest {
         assertThat(sampled(lag)).isEqualTo(known(GroupStatus.OK, 0, 0));
         elapsedMillis.addAndGet(3_600_000);
         report(TOPIC, 90_000);
-        assertThat(sampled(lag)).isEqualTo(known(GroupStatus.IDLE, 0, 0));
+        assertThat(sampled(lag))
+                .extracting(Group::status, Group::lag, Group::lagMillis)
+                .containsExactly(GroupStatus.IDLE, 0L, 0L);
     }
 
     @Test

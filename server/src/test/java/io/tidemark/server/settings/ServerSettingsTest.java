@@ -76,8 +76,8 @@ class ServerSettingsTest {
                 + "historyRetentionHours=0\nhistoryBytesMax=16777216\ngroupMetricsMax=7\ngroupTopicMetrics=true\n");
 
         assertThat(settings.store().history()).isEqualTo(new HistorySettings(Duration.ZERO, 16 << 20));
-        assertThat(settings.groupMetricsMax()).isEqualTo(7);
-        assertThat(settings.groupTopicMetrics()).isTrue();
+        assertThat(settings.meteredGroups().max()).isEqualTo(7);
+        assertThat(settings.meteredGroups().byTopic()).isTrue();
         assertThat(problemsOfFile(Map.of("historyBytesMax", "1000")))
                 .singleElement()
                 .asString()

@@ -49,7 +49,7 @@ class SettingsEnvironmentTest {
 
         assertThat(settings.listen().port()).isEqualTo(3);
         assertThat(settings.http().port()).isEqualTo(2);
-        assertThat(settings.groupMetricsMax()).isEqualTo(1);
+        assertThat(settings.meteredGroups().max()).isEqualTo(1);
     }
 
     @Test

@@ -61,6 +61,10 @@ public record GroupLagBody(
      * @param clientAddress that consumer's address, as the broker sees it
      * @param cause the {@linkplain LagCause#token token} of the reason why messages wait; null if none is known
      * @param stranded the number of unread messages if the queue is not readable; null if there are none
+     * @param uncommitted how many messages of the lag a pull consumer, or a blocked push consumer, has read; null if none
+     * @param skipRepeats null unless the message at the offset is known to be what blocks the queue. Then the most messages
+     *     that a skip of it makes the consumer process again
+     * @param filters the different filters of the topic's consumers; null if they agree
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Position(
@@ -83,7 +87,10 @@ public record GroupLagBody(
             @Nullable String client,
             @Nullable String clientAddress,
             @Nullable String cause,
-            @Nullable Long stranded) {
+            @Nullable Long stranded,
+            @Nullable Long uncommitted,
+            @Nullable Long skipRepeats,
+            @Nullable List<String> filters) {
         public Position {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(topic, "topic");
@@ -117,6 +124,9 @@ public record GroupLagBody(
                     lag,
                     lagMillis,
                     reportAgeMillis,
+                    null,
+                    null,
+                    null,
                     null,
                     null,
                     null,

@@ -24,6 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param expired the number of messages that brokers recently deleted before the group read them; null if unknown
  * @param causes up to 10 topics for the {@linkplain LagCause#token token} of each cause; null if no queue has a cause
  * @param stranded the number of unread messages in queues that are not readable; null if none are known
+ * @param uncommitted how many messages of the lag have been read; null if none are known to be
+ * @param inPerSecond the rate at which the group's queues have grown in the last 30 to 60 s; null if unknown. Like the next
+ *     two, it covers the whole group
+ * @param outPerSecond the rate at which the group has read in that time
+ * @param catchUpMillis the time until no message is unread, at those rates; null if they are unknown or it never is
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record GroupLagSummary(
@@ -45,7 +50,11 @@ public record GroupLagSummary(
         @Nullable Long deadLettersPerMinute,
         @Nullable Long expired,
         @Nullable Map<String, List<String>> causes,
-        @Nullable Long stranded) {
+        @Nullable Long stranded,
+        @Nullable Long uncommitted,
+        @Nullable Double inPerSecond,
+        @Nullable Double outPerSecond,
+        @Nullable Long catchUpMillis) {
     public GroupLagSummary {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(status, "status");
@@ -77,6 +86,10 @@ public record GroupLagSummary(
                 lagMillis,
                 unknownPositions,
                 series,
+                null,
+                null,
+                null,
+                null,
                 null,
                 null,
                 null,

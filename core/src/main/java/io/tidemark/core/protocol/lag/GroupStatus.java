@@ -6,9 +6,9 @@ public enum GroupStatus {
     OK(1),
     /** The offset moves, but consumers are at least 30 s behind and the lag grows. */
     LAGGING(3),
-    /** A message has waited for 30 s and the offset has not moved, although consumers run or a proxy hides them. */
+    /** A message has waited for 30 s and the offset has not moved, although consumers run or a proxy hides them. Also if their filters differ. */
     STALLED(5),
-    /** A message has waited for 30 s and the offset has not moved, and no consumer is running. */
+    /** A message has waited for 30 s and the offset has not moved, and no consumer is running or may read. */
     STOPPED(4),
     /** The offset moved backward in the last 5 minutes, and is still below its earlier value. */
     REWOUND(2),

@@ -13,7 +13,14 @@ public enum LagCause {
     NEVER_READ(3),
     RESET_WAITING(4),
     UNSUBSCRIBED(5),
-    REMOVED_QUEUE(6);
+    REMOVED_QUEUE(6),
+    /** Brokers report the filters instead of this code. */
+    MIXED_FILTERS(7),
+    GROUP_MISSING(8),
+    PAUSED(9),
+    READ_FORBIDDEN(10),
+    BROADCASTING(11),
+    RESET_LOST(12);
 
     private final int code;
     private final String token = name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -54,11 +61,19 @@ public enum LagCause {
 
     /** Whether running consumers should read the queue, but none may have taken it. */
     public boolean isUnassigned() {
-        return this == MIXED_SUBSCRIPTIONS || this == DUPLICATE_CLIENT_IDS || this == NEVER_READ;
+        return this == MIXED_SUBSCRIPTIONS
+                || this == DUPLICATE_CLIENT_IDS
+                || this == NEVER_READ
+                || this == GROUP_MISSING;
     }
 
-    /** Whether the queue's messages stay unread although its status is healthy. */
+    /** Whether an operator has told the broker to reject the group's reads. */
+    public boolean isRestriction() {
+        return this == PAUSED || this == READ_FORBIDDEN;
+    }
+
+    /** Whether the queue's messages stay unread, or are not read again as ordered, although its status is healthy. */
     public boolean isAbandoned() {
-        return this == UNSUBSCRIBED || this == REMOVED_QUEUE;
+        return this == UNSUBSCRIBED || this == REMOVED_QUEUE || this == RESET_LOST;
     }
 }

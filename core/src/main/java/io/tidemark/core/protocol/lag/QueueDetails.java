@@ -5,6 +5,7 @@ import io.tidemark.core.protocol.BodyWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,18 +17,23 @@ import org.jspecify.annotations.Nullable;
  * @param groups by name
  * @param rows by {@code topic@group}, each in ascending order of queue id
  * @param causes ordered like {@code rows}. They may include a row in which the group has no offset
+ * @param reads ordered like {@code rows}
+ * @param filters by {@code topic@group}, the filters of consumers that do not agree on one
  */
 public record QueueDetails(
         boolean truncated,
         Map<String, Long> readable,
         Map<String, Group> groups,
         Map<String, List<Position>> rows,
-        Map<String, List<Cause>> causes) {
+        Map<String, List<Cause>> causes,
+        Map<String, List<Read>> reads,
+        Map<String, List<String>> filters) {
     /** The first byte. No topic in a row's key can contain it. */
     static final char MARK = '@';
 
     private static final int TRUNCATED = 1;
-    private static final int CLIENT_LENGTH_MAX = 255;
+    private static final int TEXT_LENGTH_MAX = 255;
+    private static final int FILTERS_MAX = 16;
 
     /** Creates details without causes. */
     public QueueDetails(
@@ -36,6 +42,33 @@ public record QueueDetails(
             Map<String, Group> groups,
             Map<String, List<Position>> rows) {
         this(truncated, readable, groups, rows, Map.of());
+    }
+
+    /** Creates details without reads and filters. */
+    public QueueDetails(
+            boolean truncated,
+            Map<String, Long> readable,
+            Map<String, Group> groups,
+            Map<String, List<Position>> rows,
+            Map<String, List<Cause>> causes) {
+        this(truncated, readable, groups, rows, causes, Map.of(), Map.of());
+    }
+
+    /**
+     * A queue whose consumer has pulled messages after the position's offset.
+     *
+     * @param pulled the offset after the last of them
+     * @param kind one of the constants; later versions may add more
+     */
+    public record Read(int queueId, long pulled, long kind) {
+        /** The consumer's application decides when to commit them. */
+        public static final long UNCOMMITTED = 0;
+
+        /** A push consumer has not finished the first of them, and may have processed the others. */
+        public static final long BLOCKED = 1;
+
+        /** An ordered consumer has not finished the first of them, and has not begun the others. */
+        public static final long BLOCKED_IN_ORDER = 2;
     }
 
     /** A queue with unread messages, and the {@linkplain LagCause#code code} of what would keep the group from them. */
@@ -98,7 +131,8 @@ public record QueueDetails(
                 out.varint(position.client() == null ? 0 : clients.indexOf(position.client()) + 1);
             }
         });
-        if (!causes.isEmpty()) {
+        boolean hasReads = !reads.isEmpty() || !filters.isEmpty();
+        if (!causes.isEmpty() || hasReads) {
             out.varint(causes.size());
             causes.forEach((key, queues) -> {
                 out.text(key);
@@ -109,7 +143,29 @@ public record QueueDetails(
                 }
             });
         }
+        if (hasReads) {
+            encodeReads(out);
+        }
         return out.toBytes();
+    }
+
+    private void encodeReads(BodyWriter out) {
+        out.varint(reads.size());
+        reads.forEach((key, queues) -> {
+            out.text(key);
+            out.varint(queues.size());
+            for (Read read : queues) {
+                out.varint(read.queueId());
+                out.varint(read.pulled());
+                out.varint(read.kind());
+            }
+        });
+        out.varint(filters.size());
+        filters.forEach((key, texts) -> {
+            out.text(key);
+            out.varint(texts.size());
+            texts.forEach(out::text);
+        });
     }
 
     /** Reads the next topic if it holds details. Otherwise returns null and leaves the reader where it was. */
@@ -155,7 +211,20 @@ public record QueueDetails(
                 ? Map.of()
                 : reader.byName(
                         reader.count("causes"), at -> at.byQueueId(queueId -> new Cause(queueId, at.number("cause"))));
-        return new QueueDetails(truncated, readable, groups, rows, causes);
+        if (reader.in().position() >= end) {
+            return new QueueDetails(truncated, readable, groups, rows, causes);
+        }
+        Map<String, List<Read>> reads = reader.byName(
+                reader.count("reads"),
+                at -> at.byQueueId(queueId -> new Read(queueId, at.number("pulled"), at.number("kind"))));
+        Map<String, List<String>> filters = reader.byName(reader.count("filters"), QueueDetails::readFilters);
+        return new QueueDetails(truncated, readable, groups, rows, causes, reads, filters);
+    }
+
+    private static List<String> readFilters(ReportReader reader) {
+        return Stream.generate(() -> readShort(reader.in()))
+                .limit(reader.in().index("filters of a row", FILTERS_MAX + 1))
+                .toList();
     }
 
     private static Client readClient(BodyReader in) {
@@ -165,8 +234,8 @@ public record QueueDetails(
     /** Many positions can refer to one client, so a long text would multiply the cost of decoding. */
     private static String readShort(BodyReader in) {
         String text = in.text();
-        if (text.length() > CLIENT_LENGTH_MAX) {
-            throw BodyReader.corruption("client length=" + text.length() + ", expected at most " + CLIENT_LENGTH_MAX);
+        if (text.length() > TEXT_LENGTH_MAX) {
+            throw BodyReader.corruption("text length=" + text.length() + ", expected at most " + TEXT_LENGTH_MAX);
         }
         return text;
     }

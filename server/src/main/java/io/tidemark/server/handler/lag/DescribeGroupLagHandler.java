@@ -7,6 +7,7 @@ import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.lag.DescribeGroupLagRequestHeader;
 import io.tidemark.core.protocol.lag.GroupLagBody;
+import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagPaging;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import io.tidemark.server.lag.GroupTally;
@@ -21,6 +22,7 @@ import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,10 @@ public final class DescribeGroupLagHandler implements RequestHandler {
         private final GroupTally tally;
         private final LagPage<QueueItem> page;
         private final List<QueueItem> withoutOffset = new ArrayList<>();
+
+        /** The number of stalled queues of each consumer, on all pages. */
+        private final Map<String, Integer> stalledByConsumer = new HashMap<>();
+
         private final int withoutOffsetMax;
         private final boolean large;
 
@@ -75,8 +81,16 @@ public final class DescribeGroupLagHandler implements RequestHandler {
             for (int i = 0; i < offsets.size(); i++) {
                 QueueItem item = new QueueItem(row, i, offsets.queueId(i), row.position(i));
                 page.offer(item.standing(), item.lag().lag(), key, item.queueId(), item);
+                if (item.lag().status() == GroupStatus.STALLED) {
+                    stalledByConsumer.merge(item.consumer(), 1, Integer::sum);
+                }
             }
             addQueuesWithoutOffset(row);
+        }
+
+        /** If several of a consumer's queues stall, the consumer or a service behind it is at fault, and not one message. */
+        private GroupLagBody.Position toPosition(QueueItem item) {
+            return item.toPosition(stalledByConsumer.getOrDefault(item.consumer(), 0) == 1);
         }
 
         private void addQueuesWithoutOffset(RowLag row) {
@@ -101,14 +115,14 @@ public final class DescribeGroupLagHandler implements RequestHandler {
             }
             view.addMissingRows(Map.of(tally.group(), tally), key -> true).forEach(this::addQueuesWithoutOffset);
             GroupLagBody body = new GroupLagBody(
-                    tally.summary(lag.series(tally.group())),
-                    page.items().stream().map(QueueItem::toPosition).toList(),
+                    tally.summary(lag.series(tally.group()), lag.rates(tally.group())),
+                    page.items().stream().map(this::toPosition).toList(),
                     page.statuses(),
                     page.next(),
                     page.unknown(),
                     withoutOffset.stream()
                             .sorted(Comparator.comparing(item -> item.row().key()))
-                            .map(QueueItem::toPosition)
+                            .map(this::toPosition)
                             .toList());
             page.respond(responder, responder.revision(), body.encode());
         }

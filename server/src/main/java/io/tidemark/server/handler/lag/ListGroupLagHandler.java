@@ -103,7 +103,7 @@ public final class ListGroupLagHandler implements RequestHandler {
                 scan(responder.table());
             }
             List<GroupLagSummary> groups = page.items().stream()
-                    .map(tally -> tally.summary(lag.shortSeries(tally.group())))
+                    .map(tally -> tally.summary(lag.shortSeries(tally.group()), lag.rates(tally.group())))
                     .toList();
             long revision = sampled.map(TableTally::revision).orElse(responder.revision());
             page.respond(

@@ -24,7 +24,15 @@ record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
                 lag.status(), row.isUnknown(), row.expired(queueId) > 0 || (cause != null && cause.isAbandoned()));
     }
 
-    GroupLagBody.Position toPosition() {
+    /** Returns the id of the queue's consumer, which is the same on all brokers; "" if it is unknown. */
+    String consumer() {
+        QueueDetails.Client client = row.details().client(queueId);
+        return client == null ? "" : client.id();
+    }
+
+    /** @param stallsAlone whether no other queue of the same consumer is stalled */
+    GroupLagBody.Position toPosition(boolean stallsAlone) {
+        long uncommitted = row.uncommitted(lag, queueId, true);
         boolean hasOffset = i != NO_OFFSET;
         QueueDetails.Client client = lag.lag() == 0 ? null : row.details().client(queueId);
         LagCause cause = lag.cause();
@@ -48,6 +56,9 @@ record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
                 client == null || client.id().isEmpty() ? null : client.id(),
                 client == null || client.address().isEmpty() ? null : client.address(),
                 cause == null ? null : cause.token(),
-                lag.stranded() == 0 ? null : lag.stranded());
+                lag.stranded() == 0 ? null : lag.stranded(),
+                uncommitted == 0 ? null : uncommitted,
+                stallsAlone ? orNull(row.skipRepeats(lag, queueId)) : null,
+                cause == LagCause.MIXED_FILTERS ? row.details().filters() : null);
     }
 }

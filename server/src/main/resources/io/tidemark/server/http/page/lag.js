@@ -38,6 +38,13 @@ export function statusOf(item) {
         const meaning = `No report from a broker for ${ago(item.unknownMillis)}.${note === "" ? "" : ` Before that, the group ${note}.`}`;
         return {key: "UNKNOWN", text: "Unknown", note, sign: "unknown", meaning};
     }
+    const has = (cause) => item.cause === cause || item.causes?.[cause] !== undefined;
+    if (has("mixed-filters")) {
+        return {...reported, text: "Drops messages", meaning: "Its consumers have different filters, so each drops what the other wants."};
+    }
+    if (has("paused") && item.status !== "STALLED") {
+        return {...reported, text: "Paused", sign: "stopped", meaning: "An operator has set consumeEnable=false."};
+    }
     // The node's status looks only at offsets, which also advance past lost messages.
     const calm = item.status === "OK" || item.status === "IDLE";
     if (calm && hasDeadLetters(item)) {
@@ -49,7 +56,10 @@ export function statusOf(item) {
     if (calm && item.stranded > 0) {
         return {...reported, text: "Removed queues", sign: "warning", meaning: "Unread messages are in queues that their topic no longer has."};
     }
-    if (calm && (item.cause === "unsubscribed" || item.causes?.unsubscribed !== undefined)) {
+    if (calm && has("reset-lost")) {
+        return {...reported, text: "Reset lost", sign: "warning", meaning: "A consumer ignored a reset."};
+    }
+    if (calm && has("unsubscribed")) {
         return {...reported, text: "Unsubscribed", sign: "warning", meaning: "The group has offsets in a topic that it no longer subscribes to."};
     }
     return reported;
@@ -63,8 +73,8 @@ export function statusCell(item) {
 
 /** Returns the table cell with the lag of a group or position, and the messages that expired before they were read. */
 export function lagCell(item) {
-    const notes = [item.expired > 0 ? `${number(item.expired)} expired` : "", item.stranded > 0 ? `${number(item.stranded)} stranded` : ""];
-    return {text: lagText(item), note: notes.filter((note) => note !== "").join(", ")};
+    const notes = ["uncommitted", "expired", "stranded"].filter((kind) => item[kind] > 0).map((kind) => `${number(item[kind])} ${kind}`);
+    return {text: lagText(item), note: notes.join(", ")};
 }
 
 /** Formats the lag of a group or position. It is a lower bound if some of a group's positions have unknown lag. */

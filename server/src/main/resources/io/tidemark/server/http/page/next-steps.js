@@ -8,7 +8,7 @@ import {shell} from "./text.js";
 /** The page does not know the name servers. The shell stops with a message if the variable is not set. */
 const NAME_SERVERS = " -n \"${NAMESRV_ADDR:?}\"";
 
-/** The step for each cause that a broker reports, given the topic and the group. */
+/** The step for each cause that a broker reports, given the topic, the group and one of its positions with that cause. */
 const CAUSES = new Map([
     ["mixed-subscriptions", (topic) => ({
         text: `Only some of the group's consumers subscribe to ${topic}. Give all the same subscriptions, or use one group per topic.`,
@@ -29,6 +29,28 @@ const CAUSES = new Map([
     ["removed-queue", (topic) => ({
         text: `Unread messages are in removed queues of ${topic}. Raise its readQueueNums until they are consumed.`,
     })],
+    ["mixed-filters", (topic, group, {filters = []}) => ({
+        text: `The group drops messages of ${topic}, because its consumers have different filters`
+            + `${filters.length === 0 ? "" : ": "}${filters.map((filter) => `“${filter}”`).join(" and ")}. `
+            + "Give all the same filter, or use one group per filter. Then reset the group to read those messages.",
+    })],
+    ["group-missing", (topic, group, {broker}) => ({
+        text: `The group does not exist on ${broker || "a broker"}, which has ${topic} and creates no groups. Create it there with mqadmin updateSubGroup.`,
+    })],
+    ["paused", (topic, group, {broker}) => ({
+        text: `The group is paused on ${broker || "a broker"} by consumeEnable=false, so messages wait in ${topic}. `
+            + "To resume it, use mqadmin updateSubGroup with -s true and the group's other settings.",
+    })],
+    ["read-forbidden", (topic) => ({
+        text: `The group may not read ${topic}. Check the topic's perm, the broker's brokerPermission, and whether the topic is forbidden for the group.`,
+    })],
+    ["broadcasting", (topic, group) => ({
+        text: `The consumers now broadcast, and keep their offsets themselves. To delete the old positions in ${topic}:`,
+        command: shell`tidemark offsets delete --group ${group} --topic ${topic} --all-brokers`,
+    })],
+    ["reset-lost", (topic) => ({
+        text: `A consumer ignored a reset in ${topic}, and continued from its own offset. Stop the consumers, and reset the group again.`,
+    })],
 ]);
 
 /**
@@ -40,8 +62,9 @@ const CAUSES = new Map([
 export function nextSteps(summary, positions, defaultBroker) {
     const named = positions.map((position) => ({...position, broker: position.broker || defaultBroker}));
     // A position with a known cause is not stuck on a message, so a skip would only drop a healthy one.
-    const explained = (position) => position.status === "STALLED" && causeOf(position) !== undefined;
-    const worst = named.find((position) => position.status === summary.status && !isUnknown(position) && !explained(position));
+    const unexplained = named.filter((position) =>
+        position.status === summary.status && !isUnknown(position) && causeOf(position) === undefined);
+    const worst = unexplained.find((position) => position.skipRepeats !== undefined) ?? unexplained[0];
     const forStatus = worst && {STALLED: forStalled, STOPPED: forStopped}[summary.status];
     return [
         ...(isUnknown(summary) ? forUnknown(summary, named.find(isUnknown)?.broker ?? "") : []),
@@ -76,10 +99,11 @@ function forCauses({group, causes = {}}, positions) {
         ...Object.entries(causes).flatMap(([cause, topics]) => topics.map((topic) => [cause, topic])),
     ];
     return [...new Map(found.map((pair) => [pair.join(" "), pair])).values()].map(([cause, topic]) =>
-        CAUSES.get(cause)?.(topic, group) ?? {text: `The broker reports ${cause} for ${topic}.`});
+        CAUSES.get(cause)?.(topic, group, positions.find((position) => position.cause === cause && position.topic === topic) ?? {})
+            ?? {text: `The broker reports ${cause} for ${topic}.`});
 }
 
-function forStalled({group}, {broker, topic, queueId, offset, queueStart = 0, client, clientAddress}) {
+function forStalled({group}, {broker, topic, queueId, offset, queueStart = 0, client, clientAddress, skipRepeats}) {
     const waiting = Math.max(offset, queueStart);
     const consumer = [client, clientAddress].filter((name) => name !== undefined).join(" at ");
     const message = shell` -b ${broker} -t ${topic} -i ${queueId} -o ${waiting}`;
@@ -92,11 +116,13 @@ function forStalled({group}, {broker, topic, queueId, offset, queueStart = 0, cl
             command: mqadmin("consumerStatus", shell` -g ${group}` + (client === undefined ? "" : shell` -i ${client}`) + " -s"),
         },
         ...(broker === "" ? [] : [{text: "Read the message that waits:", command: mqadmin("queryMsgByOffset", message)}]),
-        {
-            text: "If that message can never be processed, skip it:",
+        // The node gives this number only if the waiting message is what blocks the queue.
+        ...(skipRepeats === undefined ? [] : [{
+            text: "If that message can never be processed, skip it. That repeats "
+                + (skipRepeats === 0 ? "no other:" : `the ${count(skipRepeats, "message")} after it, which the consumer may have processed:`),
             command: shell`tidemark offsets reset --group ${group} --topic ${topic}` + onBroker
                 + shell` --queue ${queueId} --to-offset ${waiting + 1}`,
-        },
+        }]),
     ];
 }
 

@@ -1,0 +1,74 @@
+package io.tidemark.server.lag;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** What successive samples show about each group: its rates, and when it last ran. Thread-safe. */
+final class GroupActivity {
+    /** The totals are noted at this interval. A rate starts at the note before the last, which is thus 30 to 60 s old. */
+    private static final long NOTE_MILLIS = 30_000;
+
+    private final Map<String, Seen> groups = new ConcurrentHashMap<>();
+
+    /** The sums over a group's reported queues at one time. */
+    record Totals(long millis, long queues, long ends, long unread) {
+        private long read() {
+            return ends - unread;
+        }
+
+        /** Whether the difference counts messages: no queue has come or gone, and neither a queue nor the group moved back. */
+        private boolean continues(Totals before) {
+            return queues > 0
+                    && queues == before.queues
+                    && millis > before.millis
+                    && ends >= before.ends
+                    && read() >= before.read();
+        }
+    }
+
+    private record Seen(Totals base, Totals noted, Totals last, long ranMillis) {
+        Seen next(Totals now, long ran) {
+            if (!now.continues(last)) {
+                return new Seen(now, now, now, ran);
+            }
+            return now.millis() - noted.millis() >= NOTE_MILLIS
+                    ? new Seen(noted, now, now, ran)
+                    : new Seen(base, noted, now, ran);
+        }
+    }
+
+    /** Adds a sample of all groups. Only one thread at a time may call this. */
+    void add(long nowMillis, Map<String, GroupTally> tallies) {
+        groups.keySet().retainAll(tallies.keySet());
+        tallies.forEach((group, tally) -> {
+            Totals now = tally.totals(nowMillis);
+            long ran = tally.isRunning() ? nowMillis : ranMillis(group);
+            Seen before = groups.get(group);
+            groups.put(group, before == null ? new Seen(now, now, now, ran) : before.next(now, ran));
+        });
+    }
+
+    /** Returns when a sample last found a group running, in milliseconds since the epoch; 0 if none has. */
+    long ranMillis(String group) {
+        Seen seen = groups.get(group);
+        return seen == null ? 0 : seen.ranMillis();
+    }
+
+    GroupRates rates(String group) {
+        Seen seen = groups.get(group);
+        long millis = seen == null ? 0 : seen.last().millis() - seen.base().millis();
+        if (seen == null || millis <= 0) {
+            return GroupRates.UNKNOWN;
+        }
+        long in = seen.last().ends() - seen.base().ends();
+        long out = seen.last().read() - seen.base().read();
+        long unread = seen.last().unread();
+        long catchUpMillis =
+                unread == 0 ? 0 : out > in ? (long) ((double) unread * millis / (out - in)) : PositionLag.UNKNOWN;
+        return new GroupRates(perSecond(in, millis), perSecond(out, millis), catchUpMillis);
+    }
+
+    private static double perSecond(long messages, long millis) {
+        return Math.round(messages * 1e5 / millis) / 1e2;
+    }
+}
