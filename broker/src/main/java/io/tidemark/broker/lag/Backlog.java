@@ -124,10 +124,10 @@ final class Backlog {
      * Records how far a pull consumer has read. While it keeps reading and its commit is not overdue, no message waits for it.
      * Call after {@link #observe}.
      */
-    void readTo(long pulledTo, CommitPace pace, long now) {
+    void readTo(long pulledTo, CommitInterval interval, long now) {
         long before = pulled;
         pulled = Math.min(pulledTo, end);
-        commitsLater = pulled > first && !pace.isOverdue(standingMillis(now));
+        commitsLater = pulled > first && !interval.isOverdue(standingMillis(now));
         if (commitsLater && (pulled == end || pulled > before)) {
             waitingAt = now;
         }

@@ -47,7 +47,7 @@ final class TrackedRow {
     private @Nullable Map<Integer, Expiry> expiries;
 
     /** By queue id; null until pull consumers have had lag in this row. */
-    private @Nullable Map<Integer, CommitPace> paces;
+    private @Nullable Map<Integer, CommitInterval> intervals;
 
     /** The connection of a POP for any queue since the previous pass. */
     private volatile @Nullable Object anyQueue;
@@ -156,9 +156,9 @@ final class TrackedRow {
         Backlog backlog = (previous < 0) == (offset < 0) ? current[queueId] : null;
         if (previous >= 0 && offset > previous) {
             seenAt = now;
-            CommitPace pace = paces == null ? null : paces.get(queueId);
-            if (pace != null) {
-                pace.moved(backlog == null ? 0 : backlog.standingMillis(now), now);
+            CommitInterval interval = intervals == null ? null : intervals.get(queueId);
+            if (interval != null) {
+                interval.moved(backlog == null ? 0 : backlog.standingMillis(now), now);
             }
         }
         long before = previous < 0 ? offset : previous;
@@ -241,10 +241,10 @@ final class TrackedRow {
 
     /** Records how far the pull consumers of a lagging row have read, by queue id. */
     void readTo(Map<Integer, Long> pulled, long now) {
-        paces = paces == null ? new HashMap<>() : paces;
+        intervals = intervals == null ? new HashMap<>() : intervals;
         for (Backlog backlog : backlogs()) {
-            CommitPace pace = paces.computeIfAbsent(backlog.queueId(), first -> new CommitPace(now));
-            backlog.readTo(pulled.getOrDefault(backlog.queueId(), 0L), pace, now);
+            CommitInterval interval = intervals.computeIfAbsent(backlog.queueId(), first -> new CommitInterval(now));
+            backlog.readTo(pulled.getOrDefault(backlog.queueId(), 0L), interval, now);
         }
     }
 

@@ -1,11 +1,11 @@
 package io.tidemark.broker.lag;
 
 /**
- * The pace at which a pull consumer commits one queue. Such a consumer fetches ahead even when its application has stopped,
+ * The interval at which a pull consumer commits one queue. Such a consumer fetches ahead even when its application has stopped,
  * so only a missed commit tells a stuck one from a stream job between two checkpoints. Times are milliseconds on a monotonic
  * clock. Used only by the thread {@code tidemark-report}.
  */
-final class CommitPace {
+final class CommitInterval {
     /** Automatic commits pass two timers of 5 s in the client, and are seen with the next report. */
     private static final long PROMPT_MILLIS = 15_000;
 
@@ -18,7 +18,7 @@ final class CommitPace {
     private int oldest;
     private long movedAt;
 
-    CommitPace(long now) {
+    CommitInterval(long now) {
         movedAt = now;
     }
 
