@@ -1,5 +1,8 @@
 package io.tidemark.cli;
 
+import java.util.HashMap;
+import java.util.Map;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.account.AccountsCommand;
 import io.tidemark.cli.bookmark.BookmarksCommand;
 import io.tidemark.cli.broker.BrokersCommand;
@@ -28,6 +31,7 @@ import picocli.CommandLine.Command;
         name = "tidemark",
         description = "Shows and changes the consumer offsets, groups and nodes of a Tidemark cluster.",
         mixinStandardHelpOptions = true,
+        abbreviateSynopsis = true,
         scope = CommandLine.ScopeType.INHERIT,
         versionProvider = TidemarkCommand.Version.class,
         exitCodeListHeading = "%nExit codes:%n",
@@ -79,8 +83,11 @@ final class TidemarkCommand {
         for (String name : one ? List.of(arguments[0]) : NAMES) {
             root.addSubcommand(subcommand(name, terminal));
         }
+        Map<String, CommandLine.IHelpSectionRenderer> sections = new HashMap<>(root.getHelpSectionMap());
+        sections.put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST, Servers::optionList);
         FailureReport failures = new FailureReport();
         return root.setCaseInsensitiveEnumValuesAllowed(true)
+                .setHelpSectionMap(sections)
                 .setOut(terminal.out())
                 .setErr(terminal.err())
                 .setDefaultValueProvider(new EnvironmentDefaults(terminal.environment()))

@@ -13,8 +13,9 @@ import java.nio.charset.StandardCharsets;
 /** The entry point of {@code scripts/tidemark}. */
 public final class TidemarkMain {
 
-    /** The script knows whether the error stream is a terminal; Java has no way to find out. */
-    private static final String TERMINAL_PROPERTY = "tidemark.stderr.terminal";
+    // The script knows whether each stream is a terminal; Java has no way to find out.
+    private static final String OUT_PROPERTY = "tidemark.stdout.terminal";
+    private static final String ERR_PROPERTY = "tidemark.stderr.terminal";
 
     private TidemarkMain() {}
 
@@ -25,7 +26,7 @@ public final class TidemarkMain {
         PrintWriter out = new PrintWriter(pipe, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         Terminal terminal =
-                new Terminal(out, err, Boolean.getBoolean(TERMINAL_PROPERTY), System.getenv(), pipe::readerExited);
+                new Terminal(out, err, Boolean.getBoolean(OUT_PROPERTY), Boolean.getBoolean(ERR_PROPERTY), System.getenv(), pipe::readerExited);
         int exitCode = run(terminal, arguments);
         if (out.checkError() && exitCode == ExitCode.DONE) {
             terminal.say("the command succeeded, but its output could not be written completely. Is the disk full?");

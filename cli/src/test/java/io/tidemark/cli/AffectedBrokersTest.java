@@ -68,8 +68,7 @@ class AffectedBrokersTest {
 
         assertThat(messages(line))
                 .contains(
-                        "Its running consumers follow later, unless they have stopped pulling",
-                        "broker-plugin.md#clients")
+                        "Any running consumers follow later")
                 .doesNotContain("second");
     }
 

@@ -60,7 +60,7 @@ class BrokersCheckTest {
         assertThat(text.err()).contains("restart or rebalance");
         assertThat(command("check -o csv").out())
                 .endsWith(
-                        "b,UNPROTECTED,k,Cause.,Fix.,failover,false,1600,4,a.b,slave,s:1,reporting,full,1.2.3,5.3.3,25,UNPROTECTED,,0,\n");
+                        "b,UNPROTECTED,k,Cause.,Fix.,failover,false,1600,4,a.b,slave,s:1,reporting,full,1.2.3,5.3.3,25,UNPROTECTED,,0,,false,,,,,\n");
         byte[] json = ("{\"brokers\":" + command("check -o json").out() + "}").getBytes(UTF_8);
         assertThat(VerdictListBody.decode(json).brokers())
                 .containsExactly(new BrokerCheck(broker(Verdict.UNPROTECTED, "reporting", 0), List.of()));
@@ -78,15 +78,15 @@ class BrokersCheckTest {
         assertThat(text.out())
                 .containsSubsequence(
                         "b: PROTECTED, with 2 exceptions",
-                        "4 with it, plus up to 550 that pull consumers have not committed, and not counting the other",
+                        "4 with it, plus up to 550\n  that pull consumers have not committed, and not counting the other",
                         "Not covered: =Late. 1,002 groups: a, b\\u001b and 1,000 more.",
                         "Remedy: Commit.",
                         "Not covered: POP. On m:1, s:1.",
                         "Remedy: Unset.");
         assertThat(command("check -o csv").out())
-                .contains(",memberVerdict,uncoveredKinds,uncoveredRepeats,uncovered\n")
-                .contains(",PROTECTED,late-commits; pop-records,-1,\"'=Late. 1,002 groups: a, b\\u001b and")
-                .endsWith("Remedy: Commit. | POP. On m:1, s:1. Remedy: Unset.\"\n");
+                .contains(",memberVerdict,uncoveredKinds,uncoveredRepeats,uncovered,wouldBeProtected,")
+                .contains(",PROTECTED,late-commits; pop-records,,\"'=Late. 1,002 groups: a, b\\u001b and")
+                .endsWith("Remedy: Commit. | POP. On m:1, s:1. Remedy: Unset.\",true,,,,,\n");
         byte[] json = ("{\"brokers\":" + command("check -o json").out() + "}").getBytes(UTF_8);
         assertThat(VerdictListBody.decode(json).brokers().get(0).uncovered()).isEqualTo(uncovered);
     }
@@ -96,9 +96,9 @@ class BrokersCheckTest {
         responds(broker(Verdict.PROTECTED, "reporting", 0));
         uncovered = List.of(new Uncovered("late-commits", "Late.", "Commit.", List.of("m:1"), List.of(), 1, -1));
         assertThat(command("check").out())
-                .contains("4 with it, plus the messages that pull consumers have not committed.", "Late. 1 group.");
+                .contains("4 with it, plus the\n  messages that pull consumers have not committed.", "Late. 1 group.");
         uncovered = List.of(new Uncovered("old-node", "Old.", "Upgrade.", List.of(), List.of(), 0, -1));
-        assertThat(command("check").out()).contains("4 with it, not counting the exceptions.");
+        assertThat(command("check").out()).contains("4 with it, not counting the\n  exceptions.");
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class BrokersCommandTest {
 
     private static final String HEADINGS =
-            "BROKER STATE OWNER EPOCH ACTING TOKEN LAST WRITE AGE MILLIS SKIPPED UNSEEN CHANGES";
+            "BROKER STATE OWNER EPOCH ACTING TOKEN LAST WRITE SKIPPED UNSEEN CHANGES";
 
     private static final Broker ATTACHED = new Broker("broker-a", true, true, "10.0.0.7:10911", 3, false, 41, 12, 0, 0);
     private static final Broker DETACHED =
@@ -33,12 +33,12 @@ class BrokersCommandTest {
     void listShowsEveryBrokerInEachFormat() {
         node.lists(ATTACHED, DETACHED);
 
-        CommandRun table = command("list");
+        CommandRun table = command("list -o wide");
         assertThat(table.rows())
                 .containsExactly(
                         HEADINGS + " OBSERVING NOTICE",
-                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0 no -",
-                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2 no -");
+                        "broker-a attached 10.0.0.7:10911 3 no 41 12ms 0 0 no -",
+                        "broker-b detached 10.0.0.8:10911 0 yes 57 1m30s 4 2 no -");
         assertThat(table.err()).isEmpty();
         assertThat(command("list -o csv").out()).isEqualTo("""
                 broker,state,owner,epoch,acting,token,lastWriteAgeMillis,skipped,unseenChanges,observing,noticeKind,notice,noticeAgeMillis
@@ -57,11 +57,11 @@ class BrokersCommandTest {
                 ATTACHED.withNotice("other-log", "=mount \"it\"", 725_000),
                 DETACHED.withNotice("failed", "old", 86_400_001));
 
-        assertThat(command("list").out().lines().map(line -> line.replaceAll(" +", " ")))
+        assertThat(command("list -o wide").out().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         HEADINGS + " OBSERVING NOTICE",
-                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0 no other-log",
-                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2 no -",
+                        "broker-a attached 10.0.0.7:10911 3 no 41 12ms 0 0 no other-log",
+                        "broker-b detached 10.0.0.8:10911 0 yes 57 1m30s 4 2 no -",
                         "",
                         "broker-a: other-log, 12m5s ago",
                         " =mount \"it\"");
@@ -75,10 +75,10 @@ class BrokersCommandTest {
     void anObservingBrokerKeepsItsState() {
         node.lists(ATTACHED.withObserving(true), DETACHED);
 
-        assertThat(command("list").rows())
+        assertThat(command("list -o wide").rows())
                 .endsWith(
-                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0 yes -",
-                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2 no -");
+                        "broker-a attached 10.0.0.7:10911 3 no 41 12ms 0 0 yes -",
+                        "broker-b detached 10.0.0.8:10911 0 yes 57 1m30s 4 2 no -");
     }
 
     @Test
@@ -108,10 +108,10 @@ class BrokersCommandTest {
 
     @Test
     void anOldNodeAndAClusterBelowLevel3NeedAnUpgrade() {
-        CommandRun oldNode = command("list");
+        CommandRun oldNode = command("list -o wide");
         node.lists(new BrokerListBody(false, List.of()));
 
-        assertThat(command("list")).isEqualTo(oldNode);
+        assertThat(command("list -o wide")).isEqualTo(oldNode);
         assertThat(oldNode.exitCode()).isZero();
         assertThat(oldNode.rows()).containsExactly(HEADINGS + " OBSERVING NOTICE");
         assertThat(oldNode.err()).contains("'tidemark cluster upgrade'").doesNotContain("tidemarkServers");
@@ -124,7 +124,7 @@ class BrokersCommandTest {
         CommandRun plan = command("forget broker-a");
 
         assertThat(plan.exitCode()).isZero();
-        assertThat(plan.rows()).containsExactly(HEADINGS, "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0");
+        assertThat(plan.rows()).containsExactly(HEADINGS, "broker-a attached 10.0.0.7:10911 3 no 41 12ms 0 0");
         assertThat(plan.err())
                 .contains("keeps its positions", "its master will claim it again", "Nothing was changed")
                 .doesNotContain("not confirmed");
@@ -139,7 +139,7 @@ class BrokersCommandTest {
 
         assertThat(result.exitCode()).isZero();
         assertThat(result.err()).contains("has not confirmed 2 changes", "Forgot broker-b at revision 101.");
-        assertThat(command("list").out()).contains("broker-a").doesNotContain("broker-b");
+        assertThat(command("list -o wide").out()).contains("broker-a").doesNotContain("broker-b");
     }
 
     @Test

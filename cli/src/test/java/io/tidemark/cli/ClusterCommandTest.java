@@ -21,7 +21,7 @@ class ClusterCommandTest {
 
     @Test
     void statusShowsRespondingSilentAndUnqueriedNodes() {
-        CommandRun result = run("cluster status --server " + node.address() + "," + NOBODY);
+        CommandRun result = run("cluster status -o wide --server " + node.address() + "," + NOBODY);
 
         assertThat(result.exitCode()).isZero();
         assertThat(result.rows())
@@ -42,7 +42,7 @@ class ClusterCommandTest {
             other.runsVersion("7.1.0");
             node.knowsOtherAt(other.address());
 
-            assertThat(node.run("cluster status").rows().get(2))
+            assertThat(node.run("cluster status -o wide").rows().get(2))
                     .endsWith(other.address() + " 2 100 0 00000000000000ff 7.1.0");
         }
     }
@@ -51,7 +51,7 @@ class ClusterCommandTest {
     void statusWithOneAddressShowsAStoppedMemberAsDown() {
         node.knowsOtherAt(NOBODY);
 
-        assertThat(node.run("cluster status").rows())
+        assertThat(node.run("cluster status -o wide").rows())
                 .hasSize(3)
                 .last()
                 .asString()
@@ -61,7 +61,7 @@ class ClusterCommandTest {
     @Test
     void statusShowsADownNodeOnceWhenPeersKnowItsAddress() {
         node.knowsOtherAt(NOBODY);
-        CommandRun result = run("cluster status --server " + node.address() + "," + NOBODY);
+        CommandRun result = run("cluster status -o wide --server " + node.address() + "," + NOBODY);
 
         assertThat(result.rows()).hasSize(3).last().asString().startsWith("n2 DOWN " + NOBODY + " - - - - ");
     }
@@ -83,7 +83,7 @@ class ClusterCommandTest {
         try (TableNode old = new TableNode()) {
             String command = "cluster status --server " + node.address() + "," + old.address();
 
-            assertThat(run(command).rows().get(1)).endsWith("00000000000000ff 7.1.0");
+            assertThat(run(command + " -o wide").rows().get(1)).endsWith("00000000000000ff 7.1.0");
             assertThat(run(command + " --output csv").out().lines())
                     .startsWith(
                             "name,role,client,term,applied,positions,tableHash,trouble,version",
@@ -97,7 +97,7 @@ class ClusterCommandTest {
         CommandRun result = run("cluster status --answer-timeout 1 --server " + NOBODY);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
-        assertThat(result.err()).contains("no node reported its status", "TIDEMARK_SERVERS");
+        assertThat(result.err()).contains("no node reported its status").doesNotContain("TIDEMARK_SERVERS");
     }
 
     /** The delay is above the client's default limits for a status (1 s) and for silence (2 s). */
@@ -106,7 +106,10 @@ class ClusterCommandTest {
         node.reportsStatusAfter(Duration.ofMillis(2_500));
 
         assertThat(node.run("cluster status --answer-timeout 60").out()).contains("LEADER");
-        assertThat(node.run("cluster status --answer-timeout 1").out()).contains("DOWN");
+        CommandRun late = node.run("cluster status --answer-timeout 1");
+ assertThat(late.out()).contains("NO RESPONSE", "did not respond in time").doesNotContain("DOWN");
+ assertThat(late.err()).contains("1 node did not respond in time").doesNotContain("--server");
+ assertThat(late.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
     }
 
     @Test
@@ -121,7 +124,7 @@ class ClusterCommandTest {
     void statusReportsABrokerNameThatDiffersFromTheLeaders() throws IOException {
         try (TableNode other = new TableNode()) {
             other.isToldAnotherBrokerName("broker-b");
-            CommandRun result = run("cluster status --server " + node.address() + "," + other.address());
+            CommandRun result = run("cluster status -o wide --server " + node.address() + "," + other.address());
 
             assertThat(result.rows())
                     .anySatisfy(row -> assertThat(row)
@@ -170,7 +173,7 @@ class ClusterCommandTest {
     void serversComeFromTheEnvironmentWhenNoneIsNamed() {
         Map<String, String> environment = Map.of("TIDEMARK_SERVERS", NOBODY + ", " + node.address());
         assertThat(run(environment, "groups list --output csv").out()).contains("billing,1,1,1");
-        assertThat(run(environment, "cluster status").rows()).hasSize(4);
+        assertThat(run(environment, "cluster status -o wide").rows()).hasSize(4);
         assertThat(run(Map.of("TIDEMARK_SERVERS", NOBODY), "groups list --output csv --server " + node.address())
                         .out())
                 .contains("billing,1,1,1");

@@ -10,11 +10,11 @@ class DumpLogCommandTest {
 
     @Test
     void printsEntriesInEveryFormat() {
-        assertThat(run("dump-log good").rows())
+        assertThat(run("dump-log good -o wide").rows())
                 .containsExactly(
-                        "INDEX TERM TYPE TIME POSITIONS BYTES PROBLEM KIND ACCOUNT ADDRESS REASON",
+                        "INDEX TERM TYPE TIME POSITIONS BYTES KIND ACCOUNT ADDRESS PROBLEM REASON",
                         "1 1 configuration - - 0 - - - - -",
-                        "2 1 CommitOffsets 2023-11-14T22:13:20Z 3 90 - set ops 127.0.0.1 why",
+                        "2 1 CommitOffsets 2023-11-14T22:13:20Z 3 90 set ops 127.0.0.1 - why",
                         "3 2 no-op - - 0 - - - - -");
         assertThat(run("dump-log good --from 2 --to 2 --output csv").out())
                 .isEqualTo(
@@ -39,7 +39,7 @@ class DumpLogCommandTest {
         CommandRun result = run("dump-log damaged");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(result.rows()).hasSize(4).contains("2 - - - - - fails its checksum - - - -");
+        assertThat(result.rows()).hasSize(4).contains("2 - - - - - - - fails its checksum -");
     }
 
     @Test
@@ -51,6 +51,6 @@ class DumpLogCommandTest {
     @Test
     void aRangeWithoutEntriesHasAHeadingOnly() {
         assertThat(run("dump-log good --from 9").rows())
-                .containsExactly("INDEX TERM TYPE TIME POSITIONS BYTES PROBLEM KIND ACCOUNT ADDRESS REASON");
+                .containsExactly("INDEX TERM TYPE TIME POSITIONS BYTES KIND ACCOUNT ADDRESS PROBLEM REASON");
     }
 }

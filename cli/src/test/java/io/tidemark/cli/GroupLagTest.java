@@ -67,7 +67,7 @@ class GroupLagTest {
     }
 
     @Test
-    void listAppendsStatusAndLagToTheOlderColumns() {
+    void listHasStatusAndLagLastInCsvAndEarlyInATable() {
         reportsLag();
 
         assertThat(node.run("groups list -o csv").out()).isEqualTo("""
@@ -79,7 +79,7 @@ class GroupLagTest {
                 .hasSize(2)
                 .last()
                 .asString()
-                .endsWith("STALLED 900 12m5s - -");
+                .startsWith("billing STALLED 900 12m5s");
     }
 
     private static GroupLagSummary group(
@@ -119,9 +119,9 @@ class GroupLagTest {
         node.serves(RequestCode.LIST_GROUP_LAG, request -> new GroupLagListBody(groups, Map.of(), "").encode());
 
         assertThat(node.run("groups list --status unknown").rows().stream().skip(1))
-                .containsExactly("a 1 1 1 - - unknown (was STALLED) - - - 200", "b 1 1 1 - - unknown - - - 200");
+                .containsExactly("a unknown (was STALLED) - - 1 1 - - 200", "b unknown - - 1 1 - - 200");
         assertThat(node.run("groups list --status ok").rows().stream().skip(1))
-                .containsExactly("c 1 1 1 - - OK, but dead letters - - - 200");
+                .containsExactly("c OK, but dead letters - - 1 1 - - 200");
         assertThat(node.run("groups list -o csv").out()).contains("a,1,1,1,,,STALLED,,,,200,0,0,25000");
     }
 
@@ -160,9 +160,9 @@ class GroupLagTest {
         assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.DONE);
         assertThat(result.rows())
                 .containsExactly(
-                        "BROKER TOPIC GROUP QUEUE ID OFFSET HELD MOVED COMMITTED REVISION STATUS LAG LAG TIME QUEUE END CLIENT",
-                        "- orders billing 1 100 no 2025-12-31T23:59:00Z 2026-01-01T00:00:01Z 100 STALLED 900 12m5s 1000 w\\u202e1",
-                        "- orders billing 0 1000 no 2026-01-01T00:00:00Z 2026-01-01T00:00:01Z 100 OK 0 0s 1000 -");
+                        "BROKER TOPIC QUEUE ID STATUS LAG LAG TIME OFFSET HELD QUEUE END CLIENT",
+    "- orders 1 STALLED 900 12m5s 100 no 1000 w\\u202e1",
+    "- orders 0 OK 0 0s 1000 no 1000 -");
         assertThat(result.err())
                 .contains(
                         "billing is STALLED, with a lag of 900 messages and 12m5s.",
@@ -170,7 +170,7 @@ class GroupLagTest {
                         "repeats the 69 messages after it, up to offset 169",
                         "offsets reset --group billing --topic orders --queue 1 --to-offset 101");
         assertThat(node.run("groups describe billing --status ok").rows()).hasSize(2);
-        assertThat(node.run("offsets get --group billing").rows())
+        assertThat(node.run("offsets get --group billing -o wide").rows())
                 .contains("- orders billing 1 100 no 2025-12-31T23:59:00Z 2026-01-01T00:00:01Z 100");
     }
 

@@ -1,5 +1,7 @@
 package io.tidemark.cli;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
@@ -43,7 +45,7 @@ class GroupsCommandTest {
 
     @Test
     void describeShowsThePositionsOfAllBrokers() {
-        assertThat(command("describe billing").rows())
+        assertThat(command("describe billing -o wide").rows())
                 .containsExactly(
                         "BROKER TOPIC GROUP QUEUE ID OFFSET HELD MOVED COMMITTED REVISION",
                         "- orders billing 0 100 no 2026-01-01T00:00:00Z 2026-01-01T00:00:01Z 100",
@@ -124,5 +126,16 @@ class GroupsCommandTest {
 
     private CommandRun command(String words) {
         return node.run("groups " + words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"groups describe biling", "groups delete biling", "groups clone biling x", "offsets get -g biling", "offsets reset -g biling --all-topics --shift 1"})
+    void aMistypedGroupGetsASuggestion(String line) {
+        assertThat(node.run(line).err()).containsOnlyOnce("Did you mean the group billing?");
+    }
+
+    @Test
+    void helpHasTheCommandsOwnOptionsBeforeTheConnections() {
+        assertThat(CommandRun.run("groups list --help").out()).containsSubsequence("--status", "--watch", "Connection options:", "--access-key", "--server");
     }
 }

@@ -127,7 +127,7 @@ class PastOffsetsTest {
         node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(events, TIME, false, "").encode());
         String history = "offsets history --group billing --since 2h";
 
-        CommandRun table = node.run(history);
+        CommandRun table = node.run(history + " -o wide");
 
         assertThat(table.rows())
                 .containsExactly(

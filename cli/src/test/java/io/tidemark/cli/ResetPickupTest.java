@@ -74,7 +74,7 @@ class ResetPickupTest {
     @Test
     void namesTheConsumerThatDoesNotPickUpAReset() {
         assertThat(reset("--shift 1", 1, Integer.MAX_VALUE))
-                .contains("has not been picked up for 1 position", "restart the consumer app\\n1 at 127.0.0.1:5.");
+                .contains("has not been picked up yet for 1 position", "restart the consumer app\\n1 at 127.0.0.1:5.");
     }
 
     @Test

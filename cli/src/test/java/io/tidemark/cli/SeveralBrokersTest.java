@@ -69,7 +69,7 @@ class SeveralBrokersTest {
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(result.out()).isEqualTo(command(words + " --broker broker-b").out());
-        assertThat(result.err()).contains("this covers broker-b (1 position).").doesNotContain("Left out");
+        assertThat(result.err()).contains("This covers broker-b (1 position).").doesNotContain("Left out");
         assertThat(command(words + " --broker " + TableNode.BROKER).out()).doesNotContain("broker-b");
     }
 
@@ -83,7 +83,7 @@ class SeveralBrokersTest {
         assertThat(command("set" + names + "--queue 0 --offset 1 --execute").err())
                 .contains("exists on broker-b, broker-c, but not");
         assertThat(command("reset" + names + "--shift -1 --execute").err())
-                .contains("this covers broker-b (1 position), broker-c (1 position).");
+                .contains("This covers broker-b (1 position), broker-c (1 position).");
 
         assertThat(node.offset("broker-b", "parcels", "shipping", 0)).isEqualTo(49);
         assertThat(node.offset("broker-c", "parcels", "shipping", 0)).isEqualTo(59);

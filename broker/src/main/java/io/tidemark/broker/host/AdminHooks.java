@@ -55,7 +55,8 @@ final class AdminHooks {
     @Nullable
     RemotingCommand consumeStats(Exchange exchange) throws Exception {
         RemotingCommand response = exchange.process();
-        session(exchange).inspected(exchange.field("consumerGroup"));
+        byte[] body = response == null ? null : response.getBody();
+ session(exchange).inspected(exchange.field("consumerGroup"), body == null ? "" : new String(body, UTF_8));
         return response;
     }
 

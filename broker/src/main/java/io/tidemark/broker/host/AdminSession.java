@@ -44,6 +44,9 @@ final class AdminSession {
     /** The group whose progress was read last, or "". */
     private String inspectedGroup = "";
 
+    /** The response with that group's progress. */
+    private String progress = "";
+
     private long activeNanos;
     private final Deque<String> lookUps = new ArrayDeque<>();
     private @Nullable Commit lastCommit;
@@ -114,10 +117,11 @@ final class AdminSession {
     }
 
     /** Notes that the connection has read a group's progress, as a clone and the reset of a stopped group do first. */
-    synchronized void inspected(String group) {
+    synchronized void inspected(String group, String response) {
         expire();
         prepared = true;
         inspectedGroup = group;
+ progress = response;
         activeNanos = nanoClock.getAsLong();
         if (command != null && command.kind == AdminCommand.Kind.CLONE) {
             end();
@@ -128,6 +132,12 @@ final class AdminSession {
     synchronized String inspectedGroup() {
         expire();
         return inspectedGroup;
+    }
+
+    /** Whether the group whose progress the connection has just read had this offset in any queue. */
+    synchronized boolean hasRead(long offset) {
+        String field = "\"consumerOffset\":" + offset;
+        return progress.contains(field + ',') || progress.contains(field + '}');
     }
 
     /** Notes the offset that the broker has returned for a time or for the end of a queue. */
@@ -197,6 +207,7 @@ final class AdminSession {
         if (nanoClock.getAsLong() - activeNanos >= PAUSE_NANOS_MAX) {
             end();
             inspectedGroup = "";
+ progress = "";
             lookUps.clear();
         }
     }

@@ -1,5 +1,9 @@
 package io.tidemark.broker.host;
 
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.StringJoiner;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import io.tidemark.broker.lag.Subscriber;
@@ -29,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * replaces, so it cannot show that consumers differ. Thread-safe.
  */
 final class Heartbeats {
+    /** A keyword, which is group 1, or a string, a name, a number or an operator. */
+    private static final Pattern SQL_TOKEN = Pattern.compile("((?i:and|or|not|in|is|null|between|true|false)(?![\\w.$]))|(?:'[^']*')+|[\\w.$]+|<>|[<>]=|\\S");
+
     /** A connection's consumers, by group. */
     private static final AttributeKey<Map<String, Subscriber>> CONSUMERS = AttributeKey.valueOf("tidemark.consumers");
 
@@ -71,11 +78,7 @@ final class Heartbeats {
     private Class<?> bodyType() throws ClassNotFoundException {
         Class<?> type = bodyType;
         if (type == null) {
-            try {
-                type = Class.forName("org.apache.rocketmq.remoting.protocol.heartbeat.HeartbeatData");
-            } catch (ClassNotFoundException rocketMq4) {
-                type = Class.forName("org.apache.rocketmq.common.protocol.heartbeat.HeartbeatData");
-            }
+            type = ReflectiveAccess.protocolClass("heartbeat.HeartbeatData");
             bodyType = type;
         }
         return type;
@@ -108,10 +111,14 @@ final class Heartbeats {
         return Objects.toString(ReflectiveAccess.method(target, getter).invoke(), "");
     }
 
-    /** Returns a filter's text, which is the same for the same tags in any order. */
+    /** Returns a filter's text, which is the same for the same tags in any order, and for the same SQL however it is spaced. */
     static String filter(String type, String expression) {
         if (type.equals(SqlFilter.TYPE)) {
-            return type + ": " + expression.trim().replaceAll("\\s+", " ");
+            StringJoiner tokens = new StringJoiner(" ", type + ": ", "");
+ for (Matcher token = SQL_TOKEN.matcher(expression); token.find(); ) {
+   tokens.add(token.group(1) == null ? token.group() : token.group().toUpperCase(Locale.ROOT));
+ }
+ return tokens.toString();
         }
         String tags = Arrays.stream(expression.split("\\|\\|"))
                 .map(String::trim)

@@ -1,5 +1,7 @@
 package io.tidemark.broker.host;
 
+import io.tidemark.broker.member.Neighbours;
+import java.nio.file.Path;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.lag.Reporter;
 import io.tidemark.broker.lag.SentResets;
@@ -46,6 +48,7 @@ public final class Installation {
             if (settings == null) {
                 stayInactive(controller, logger);
             } else {
+                settings.warnings().forEach(logger::warn);
                 startOrBypass(controller, settings, logger);
             }
         } catch (RuntimeException e) {
@@ -111,11 +114,12 @@ public final class Installation {
         ConfiguredResets resets = new ConfiguredResets(controller, logger);
         StockOffsetTable table = new StockOffsetTable(controller, resets);
         RocketMqBroker broker = new RocketMqBroker(controller, table, version, mode, settings.flushIntervalMillis());
+        Path store = Paths.get(controller.getMessageStoreConfig().getStorePathRootDir());
         ClusterGuard guard = new ClusterGuard(
                 settings,
                 brokerName,
                 broker::isOwnOrMasterAddress,
-                Paths.get(controller.getMessageStoreConfig().getStorePathRootDir(), "tidemark.cluster"),
+                store.resolve("tidemark.cluster"),
                 logger::warn);
         guard.start();
         Supplier<Tidemark> connections = () -> new TidemarkConnection(settings, brokerName, guard);
@@ -125,15 +129,15 @@ public final class Installation {
         Replicator replicator = new Replicator(
                 broker, connections, settings.attachTimeoutMillis(), mode, new SystemEnvironment(logger), logger);
         Heartbeats heartbeats = new Heartbeats(logger);
+        ClusterBrokers cluster = new ClusterBrokers(controller, logger);
         MemberReporter member = new MemberReporter(
                 broker::address,
                 identity(mode, version),
                 replicator::forecast,
-                new RocketMqCoverage(controller, broker, version, heartbeats),
+                new RocketMqCoverage(controller, broker, version, heartbeats, settings, guard),
                 broker.replication(),
-                new KnownPeers(
-                        Paths.get(controller.getMessageStoreConfig().getStorePathRootDir(), "tidemark.peers"),
-                        logger::warn),
+                new KnownPeers(store.resolve("tidemark.peers"), logger::warn),
+                new Neighbours(cluster::others, store.resolve("tidemark.retired"), logger::warn),
                 new TidemarkConnection(settings, brokerName, guard),
                 logger);
         PullOffsets pulls = new PullOffsets(controller);
@@ -159,6 +163,7 @@ public final class Installation {
         startThreads(new ReplicatorThreads(replicator, logger), member);
         new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
                 .start(replicator::isStopped);
+        cluster.start(broker::isRunning, replicator::isStopped);
         member.start(broker::isRunning, replicator::isStopped);
         logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes() + " strict="
                 + settings.strict() + " version="

@@ -80,6 +80,15 @@ final class ReflectiveAccess {
         return Objects.equals(getIfPresent(target, getter), true);
     }
 
+    /** Returns a class of RocketMQ's protocol, which is in a different package in each major version. */
+    static Class<?> protocolClass(String name) throws ClassNotFoundException {
+        try {
+            return Class.forName("org.apache.rocketmq.remoting.protocol." + name);
+        } catch (ClassNotFoundException rocketMq4) {
+            return Class.forName("org.apache.rocketmq.common.protocol." + name);
+        }
+    }
+
     /** Reads the first of these fields that exists. */
     static Object field(Object target, String... names) {
         Field field = findField(target, names);

@@ -72,7 +72,7 @@ final class ResetHooks {
             return exchange.process();
         }
         int queueId = exchange.queueId();
-        resets.pulled(row, queueId, offset);
+        resets.pulled(row, queueId, offset, Math.max(0, exchange.number("maxMsgNums")));
         if ((flags & FLAG_COMMIT) != 0 && !admits(exchange, row, queueId, true)) {
             exchange.request.addExtField("sysFlag", Long.toString(flags & ~FLAG_COMMIT));
         }

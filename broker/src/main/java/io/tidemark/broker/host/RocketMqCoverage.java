@@ -1,5 +1,7 @@
 package io.tidemark.broker.host;
 
+import io.tidemark.broker.wire.ClusterGuard;
+import io.tidemark.broker.settings.PluginSettings;
 import io.netty.channel.Channel;
 import io.tidemark.broker.lag.Subscriber;
 import io.tidemark.broker.member.CommitPace;
@@ -41,6 +43,8 @@ final class RocketMqCoverage implements Coverage {
     private final RocketMqBroker broker;
     private final RocketMqVersion version;
     private final Heartbeats heartbeats;
+    private final PluginSettings settings;
+    private final ClusterGuard guard;
     private final boolean isInProxy;
 
     /** Null before RocketMQ 5. */
@@ -51,11 +55,13 @@ final class RocketMqCoverage implements Coverage {
 
     /** Must be called by the thread that initializes the broker: a proxy in local mode shows only in its stack. */
     RocketMqCoverage(
-            BrokerController controller, RocketMqBroker broker, RocketMqVersion version, Heartbeats heartbeats) {
+            BrokerController controller, RocketMqBroker broker, RocketMqVersion version, Heartbeats heartbeats, PluginSettings settings, ClusterGuard guard) {
         this.controller = controller;
         this.broker = broker;
         this.version = version;
         this.heartbeats = heartbeats;
+        this.settings = settings;
+        this.guard = guard;
         this.isInProxy = Stream.of(Thread.currentThread().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().equals("org.apache.rocketmq.proxy.ProxyStartup"));
         this.pullOffsets = ReflectiveAccess.optionalMethod(
@@ -70,6 +76,12 @@ final class RocketMqCoverage implements Coverage {
     @Override
     public List<Uncovered> uncovered(boolean servesConsumers) {
         List<Uncovered> found = new ArrayList<>();
+        if (!settings.warnings().isEmpty()) {
+            found.add(Gap.MISSPELT_SETTING.found(String.join(" ", settings.warnings())));
+        }
+        if (guard.leadsToOneOfSeveralNodes()) {
+            found.add(Gap.ONE_SERVER.found());
+        }
         if (servesConsumers) {
             addLateCommits(found);
             addBroadcasting(found);

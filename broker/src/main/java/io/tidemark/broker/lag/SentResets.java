@@ -25,9 +25,6 @@ public final class SentResets {
     /** The C++ client follows a client-side reset after 2 minutes. */
     private static final long SLOW_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(3);
 
-    /** A lite pull consumer reads from the new offset at once, but the commit passes two timers of 5 s. */
-    private static final long FOLLOWED_NANOS = TimeUnit.SECONDS.toNanos(10);
-
     /** For how long a lost reset is reported. */
     private static final long LOST_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -68,7 +65,7 @@ public final class SentResets {
         /** The last commit that was stored. If the table has neither this nor {@link #to}, another change has replaced the reset. */
         long stored;
 
-        /** The offset of the last pull. */
+        /** The offset after the last message that the latest pull has asked for. */
         long pulled;
 
         Reset(long from, long to, Delivery delivery, boolean protects, long nowNanos) {
@@ -112,8 +109,8 @@ public final class SentResets {
                 .put(queueId, new Reset(before.getOrDefault(queueId, to), to, delivery, dropsCommits, now)));
     }
 
-    /** Records a pull from an offset. Call it before {@link #commit} for the pull's commit. */
-    public void pulled(String row, int queueId, long offset) {
+    /** Records a pull of up to so many messages from an offset. Call it before {@link #commit} for the pull's commit. */
+    public void pulled(String row, int queueId, long offset, long messages) {
         if (!rows.containsKey(row)) {
             return;
         }
@@ -122,7 +119,7 @@ public final class SentResets {
             if (reset == null) {
                 return;
             }
-            reset.pulled = offset;
+            reset.pulled = offset + messages;
             if (offset == reset.to && (reset.state == State.AWAITS_PULL || reset.state == State.SENT)) {
                 reset.enter(State.FOLLOWED, nanoClock.getAsLong());
             } else if (reset.state == State.AWAITS_PULL) {
@@ -149,7 +146,7 @@ public final class SentResets {
                 return Commit.STORE;
             }
             long now = nanoClock.getAsLong();
-            if (offset == reset.to || (reset.state == State.FOLLOWED && !isOld(reset, offset, now))) {
+            if (offset == reset.to || (reset.state == State.FOLLOWED && !isOld(reset, offset))) {
                 remove(row, queueId);
                 return Commit.STORE;
             }
@@ -166,10 +163,8 @@ public final class SentResets {
     }
 
     /** Whether a consumer that reads from the new offset has committed a position that it reached before the reset. */
-    private static boolean isOld(Reset reset, long offset, long nowNanos) {
-        return reset.to > reset.from
-                ? offset < reset.to
-                : offset >= reset.from && (reset.pulled < reset.from || nowNanos - reset.sinceNanos < FOLLOWED_NANOS);
+    private static boolean isOld(Reset reset, long offset) {
+        return reset.to > reset.from ? offset < reset.to : offset >= reset.from && reset.pulled < reset.from;
     }
 
     /** Returns the offset to which a position was reset, or -1 if it has no reset. */

@@ -60,6 +60,9 @@ final class TrackedRow {
 
     private volatile boolean touched;
 
+    /** Whether an operator has moved offsets since the previous pass, so that a move does not show a consumer. */
+    private volatile boolean wasReset;
+
     /** Whether the connection of the last POP is still open. Null unless that POP came through a proxy. */
     private volatile @Nullable BooleanSupplier proxyIsOpen;
 
@@ -109,6 +112,7 @@ final class TrackedRow {
 
     /** Records the new offsets of a reset, by queue id. */
     void reset(Map<Integer, Long> targets) {
+        wasReset = true;
         targets.forEach((queueId, target) -> resets.put(queueId, new WaitingReset(target)));
     }
 
@@ -137,6 +141,7 @@ final class TrackedRow {
         if (expiries != null) {
             expiries.values().removeIf(expiry -> expiry.isOver(now));
         }
+        wasReset = false;
         if (touched) {
             touched = false;
             seenAt = now;
@@ -154,7 +159,7 @@ final class TrackedRow {
         @Nullable Backlog[] current = backlogs;
         // A queue's first offset starts a new wait.
         Backlog backlog = (previous < 0) == (offset < 0) ? current[queueId] : null;
-        if (previous >= 0 && offset > previous) {
+        if (previous >= 0 && offset > previous && !wasReset) {
             seenAt = now;
             CommitInterval interval = intervals == null ? null : intervals.get(queueId);
             if (interval != null) {

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of progress that the plug-in does not protect. Nodes only pass the texts on, so a gap that a switch of the store
+ * A kind of progress that the plug-in does not protect, or a risk in its settings. Nodes only pass the texts on, so a gap that a switch of the store
  * causes needs nothing but its constant. docs/reference/cli.md lists the kinds.
  */
 public enum Gap {
@@ -41,6 +41,10 @@ public enum Gap {
     DELAY_OFFSETS(
             "Before RocketMQ 4.9.4, and above delay level 40, delayed messages and retries can repeat as on stock.",
             "Use RocketMQ 4.9.4 or newer, with at most 40 delay levels."),
+    MISSPELT_SETTING("The plug-in ignores a misspelt setting.", "Correct or remove it, and restart the broker."),
+    ONE_SERVER(
+            "tidemarkServers leads to only one of Tidemark's nodes. While that node is down, no failover is protected.",
+            "List all nodes, unless that address is a load balancer's."),
     UNCHECKED("The plug-in cannot find the exceptions to this verdict.", "The broker's log has the stack trace.");
 
     /** The getter of RocketMQ's {@code MessageStoreConfig} that causes this gap, or null if it has another cause. */
@@ -64,8 +68,17 @@ public enum Gap {
         return foundIn(Collections.emptySet(), Forecast.NO_FIGURE);
     }
 
+    /** As {@link #found()}, with sentences that follow the description. */
+    public Uncovered found(String details) {
+        return new Uncovered(kind(), description + ' ' + details, remedy, Collections.emptySet(), Forecast.NO_FIGURE);
+    }
+
     /** Returns this gap as an exception of some groups. */
     public Uncovered foundIn(Set<String> groups, long repeats) {
-        return new Uncovered(name().toLowerCase(Locale.ROOT).replace('_', '-'), description, remedy, groups, repeats);
+        return new Uncovered(kind(), description, remedy, groups, repeats);
+    }
+
+    private String kind() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  * appears after another has fallen silent takes that one's place.
  */
 public final class KnownPeers {
-    private final Path file;
-    private final Consumer<String> warnings;
+    private final LineFile file;
     private final List<Known> known = new ArrayList<>();
 
     /** The file's lines; null until it has been read. */
@@ -57,14 +56,13 @@ public final class KnownPeers {
 
     /** @param file has one line per peer; it need not exist */
     public KnownPeers(Path file, Consumer<String> warnings) {
-        this.file = file;
-        this.warnings = warnings;
+        this.file = new LineFile(file, "'tidemark brokers check' may miss a slave that is down", warnings);
     }
 
     /** Takes the current {@link Replication#peers}, and returns whether a connection has appeared or been lost. */
     boolean update(Map<String, Long> connections, long nowMillis) {
         if (saved == null) {
-            saved = load();
+            saved = file.read(MemberReport.ELEMENTS_MAX);
             saved.forEach(link -> known.add(new Known(link, nowMillis)));
         }
         int before = known.size();
@@ -123,33 +121,11 @@ public final class KnownPeers {
                 .collect(Collectors.toList());
     }
 
-    private List<String> load() {
-        try {
-            return Files.exists(file)
-                    ? Files.readAllLines(file, UTF_8).stream()
-                            .map(String::trim)
-                            .filter(line -> !line.isEmpty())
-                            .distinct()
-                            .limit(MemberReport.ELEMENTS_MAX)
-                            .collect(Collectors.toList())
-                    : Collections.emptyList();
-        } catch (IOException e) {
-            warnings.accept(
-                    "cannot read " + file + ", so 'tidemark brokers check' may miss a slave that is down: " + e);
-            return Collections.emptyList();
-        }
-    }
-
     private void save() {
         List<String> links = known.stream().map(peer -> peer.link).collect(Collectors.toList());
         if (!links.equals(saved)) {
             saved = links;
-            try {
-                Path written = Files.write(file.resolveSibling(file.getFileName() + ".tmp"), links, UTF_8);
-                Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-            } catch (IOException e) {
-                warnings.accept("cannot write " + file + ", so a restart forgets the slaves that are down: " + e);
-            }
+            file.write(links);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.member;
 
+import io.tidemark.broker.wire.Retirements;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.MemberReport;
@@ -39,6 +40,7 @@ public final class MemberReporter {
     private final Coverage coverage;
     private final Replication replication;
     private final KnownPeers peers;
+    private final Neighbours neighbours;
     private final MemberSink sink;
     private final PluginLog logger;
     private final CountDownLatch finished = new CountDownLatch(1);
@@ -65,6 +67,7 @@ public final class MemberReporter {
             Coverage coverage,
             Replication replication,
             KnownPeers peers,
+            Neighbours neighbours,
             MemberSink sink,
             PluginLog logger) {
         this.address = address;
@@ -73,6 +76,7 @@ public final class MemberReporter {
         this.coverage = coverage;
         this.replication = replication;
         this.peers = peers;
+        this.neighbours = neighbours;
         this.sink = sink;
         this.logger = logger;
     }
@@ -129,7 +133,7 @@ public final class MemberReporter {
             if (peers.update(replication.peers(), nowMillis) || nowMillis >= dueMillis) {
                 dueMillis = nowMillis + INTERVAL_MILLIS;
                 Forecast forecast = forecasts.get();
-                long retiredMillis = sink.reportMember(new MemberReport(
+                Retirements retired = sink.reportMember(new MemberReport(
                         address.get(),
                         identity,
                         ++sequence,
@@ -137,11 +141,12 @@ public final class MemberReporter {
                         forecast,
                         replication.link(),
                         peers.list(monotonicMillis.getAsLong()),
-                        uncovered(forecast)));
+                        uncovered(forecast), neighbours.next()));
                 reported = forecast;
                 logged.clear();
-                if (retiredMillis >= 0) {
-                    peers.retire(monotonicMillis.getAsLong() - retiredMillis);
+                neighbours.retire(retired.brokers);
+                if (retired.membersMillis >= 0) {
+                    peers.retire(monotonicMillis.getAsLong() - retired.membersMillis);
                 }
             }
         } catch (IOException e) {
@@ -187,7 +192,7 @@ public final class MemberReporter {
                         reported,
                         replication.link(),
                         Collections.emptyList(),
-                        Collections.emptyList()));
+                        Collections.emptyList(), Collections.emptyMap()));
             } catch (IOException e) {
                 logOnce(e);
             }

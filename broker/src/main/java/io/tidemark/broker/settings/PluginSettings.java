@@ -30,6 +30,7 @@ public final class PluginSettings {
             "(?:([A-Za-z0-9._-]{1,255})|\\[([0-9A-Fa-f.:]{2,45}(?:%[A-Za-z0-9._-]{1,64})?)]):([0-9]{1,5})");
 
     private final List<InetSocketAddress> servers;
+    private final List<String> warnings = new ArrayList<>();
     private final boolean observes;
     private final boolean strict;
     private final int attachTimeoutMillis;
@@ -40,7 +41,12 @@ public final class PluginSettings {
 
     private PluginSettings(SettingValues values) {
         servers = parseServers(values);
-        observes = parseObserves(values);
+        // The full mode changes what consumers get, so it must not be the result of a typing error.
+        boolean isModeInDoubt = !values.has(Setting.MODE) && values.misspelt.containsValue(Setting.MODE);
+        observes = parseObserves(values) || isModeInDoubt;
+        values.misspelt.forEach((name, meant) -> warnings.add(name + " is not a setting; did you mean "
+                + (name.startsWith("-D") ? "-D" + meant.property : meant.key) + "?"
+                + (isModeInDoubt && meant == Setting.MODE ? " The plug-in only observes meanwhile." : "")));
         strict = values.flag(Setting.STRICT, false) && !observes;
         attachTimeoutMillis = values.millis(Setting.ATTACH_TIMEOUT_MILLIS, 2_000, 0, TIMEOUT_MILLIS_MAX);
         requestTimeoutMillis = values.millis(Setting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
@@ -53,7 +59,7 @@ public final class PluginSettings {
      * Validates the settings and the files that they name. A system property overrides its key in broker.conf.
      *
      * @return the settings, or null if no server is set
-     * @throws IllegalArgumentException if a setting is unknown or invalid; the message never contains a secret
+     * @throws IllegalArgumentException if a setting is invalid; the message never contains a secret
      */
     public static @Nullable PluginSettings load(Properties brokerConf, Properties system) {
         SettingValues values = new SettingValues(brokerConf, system);
@@ -76,9 +82,9 @@ public final class PluginSettings {
 
     /** Explains why {@link #load} returned null. Returns null if no key suggests that the plug-in was meant to run. */
     public static @Nullable String explainMissingServers(Properties brokerConf, Properties system) {
-        Set<String> names = new TreeSet<>(brokerConf.stringPropertyNames());
-        names.addAll(system.stringPropertyNames());
-        names.removeIf(name -> Arrays.stream(Setting.values()).noneMatch(setting -> setting.resembles(name)));
+        SettingValues values = new SettingValues(brokerConf, system);
+        Set<String> names = new TreeSet<>(values.misspelt.keySet());
+        Arrays.stream(Setting.values()).filter(values::isGiven).forEach(setting -> names.add(values.name(setting)));
         return names.isEmpty()
                 ? null
                 : "tidemarkServers is not set, so the plug-in does nothing, although the settings have "
@@ -132,6 +138,11 @@ public final class PluginSettings {
             throw values.invalid(Setting.SERVERS, values.text(Setting.SERVERS), expected);
         }
         return Collections.unmodifiableList(new ArrayList<>(servers));
+    }
+
+    /** Returns a sentence for each misspelt name. None contains a secret. */
+    public List<String> warnings() {
+        return Collections.unmodifiableList(warnings);
     }
 
     /** Returns the nodes' client addresses, unresolved; at least one. */

@@ -42,9 +42,15 @@ enum Setting {
                 .orElse(SERVERS);
     }
 
+    static boolean resemblesAny(String name) {
+        return Arrays.stream(values()).anyMatch(setting -> setting.resembles(name));
+    }
+
     /** Returns whether a name is this setting's, apart from case, punctuation and up to two typing errors. */
-    boolean resembles(String name) {
-        return distance(name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", ""), key.toLowerCase(Locale.ROOT)) <= 2;
+    private boolean resembles(String name) {
+        String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+        // The lengths rule out most of a broker's hundreds of settings.
+        return Math.abs(letters.length() - key.length()) <= 2 && distance(letters, key.toLowerCase(Locale.ROOT)) <= 2;
     }
 
     /** Returns the Levenshtein distance. */

@@ -1,5 +1,8 @@
 package io.tidemark.broker.settings;
 
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
 import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -27,26 +30,31 @@ final class SettingValues {
     private final Properties brokerConf = new Properties();
     private final Properties system;
 
-    /** @throws IllegalArgumentException if broker.conf has a key that starts like a setting but is none */
+    /** The settings that misspelt names probably mean, by those names. */
+    final Map<String, Setting> misspelt = new TreeMap<>();
+
     SettingValues(Properties brokerConf, Properties system) {
         this.system = system;
-        for (String written : new TreeSet<>(brokerConf.stringPropertyNames())) {
+        for (String written : brokerConf.stringPropertyNames()) {
             String key = trim(written);
-            if (key.toLowerCase(Locale.ROOT).startsWith(Setting.PREFIX)) {
-                requireKnown(key);
+            if (Arrays.stream(Setting.values()).anyMatch(setting -> setting.key.equals(key))) {
                 this.brokerConf.setProperty(key, brokerConf.getProperty(written));
+            } else if (key.toLowerCase(Locale.ROOT).startsWith(Setting.PREFIX) || Setting.resemblesAny(key)) {
+                addMisspelt("", key, brokerConf.getProperty(written));
+            }
+        }
+        for (String name : system.stringPropertyNames()) {
+            if (Setting.resemblesAny(name) && Arrays.stream(Setting.values()).noneMatch(setting -> setting.property.equals(name))) {
+                addMisspelt("-D", name, system.getProperty(name));
             }
         }
     }
 
-    private static void requireKnown(String key) {
-        Setting nearest = Setting.nearest(key);
-        if (!nearest.key.equals(key)) {
-            // If the line lacks its "=", the secret is part of the key.
-            String shown = key.replaceFirst("(?is)(secret_?key)(?!_?(file|path)$).+", "$1...");
-            throw new IllegalArgumentException("unknown setting " + shown + " in the broker's configuration file; "
-                    + "did you mean " + nearest.key + "? Correct or remove the line");
-        }
+    private void addMisspelt(String prefix, String name, String value) {
+        // If the line lacks its "=", the secret is part of the key.
+        String shown = name.replaceFirst("(?is)(secret_?key)(?!_?(file|path)$).+", "$1...");
+        boolean asksToObserve = (name + ' ' + value).toLowerCase(Locale.ROOT).contains("observ");
+        misspelt.put(prefix + shown, asksToObserve ? Setting.MODE : Setting.nearest(name));
     }
 
     /** Removes surrounding blanks and one pair of surrounding quotes. */
@@ -81,6 +89,11 @@ final class SettingValues {
         }
         readings.addFirst(unwrap(value));
         return readings;
+    }
+
+    /** Whether the setting is named, even with an empty value. */
+    boolean isGiven(Setting setting) {
+        return system.getProperty(setting.property, brokerConf.getProperty(setting.key)) != null;
     }
 
     boolean has(Setting setting) {

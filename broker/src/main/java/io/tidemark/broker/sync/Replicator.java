@@ -250,8 +250,6 @@ public final class Replicator {
         Rehearsal rehearsal = new Rehearsal(context.store.log, term.status.skippedGroups);
         if (hasFailed()) {
             rehearsal.add(Risk.FAILED);
-        } else if (observes()) {
-            rehearsal.add(Risk.OBSERVING);
         } else if (context.store.record.isFailing()) {
             rehearsal.add(Risk.UNRECORDED_SAVES);
         }
@@ -259,6 +257,10 @@ public final class Replicator {
             rehearsal.add(Risk.STARTING);
         } else {
             current.rehearse(rehearsal);
+        }
+        if (observes()) {
+            // Last, so that it is the cause only if the full mode would protect.
+            rehearsal.add(Risk.OBSERVING);
         }
         return rehearsal.forecast(itsRole, token());
     }

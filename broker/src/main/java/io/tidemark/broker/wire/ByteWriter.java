@@ -50,4 +50,8 @@ final class ByteWriter {
             bytes = Arrays.copyOf(bytes, 2 * (size + more));
         }
     }
+
+int size() {
+ return size;
+}
 }

@@ -102,6 +102,12 @@ public final class ClusterGuard {
         }
     }
 
+    /** Whether every listed server responded to the last survey, and all lead to the same node of a cluster that has more. */
+    public synchronized boolean leadsToOneOfSeveralNodes() {
+        return votes.size() >= listed.size()
+                && votes.stream().allMatch(vote -> vote.node.hasPeers && vote.node.name.equals(votes.get(0).node.name));
+    }
+
     private void surveyAfter(long nanos) {
         if (!surveying && System.nanoTime() - surveyedNanos >= nanos) {
             Thread thread = new Thread(this::survey, "tidemark-survey");

@@ -1,5 +1,6 @@
 package io.tidemark.broker.wire;
 
+import java.util.Map;
 import java.util.List;
 
 /** What one member of a broker expects: a slave of its promotion, and a master of its restart. Immutable. */
@@ -32,6 +33,9 @@ public final class Forecast {
     /** Some of the groups that have positions which Tidemark cannot store. */
     public final List<String> skippedGroups;
 
+    /** The shares of {@link #repeatsWithout}, by group. */
+    public final Map<String, Long> repeatsByGroup;
+
     public Forecast(
             Outcome outcome,
             String kind,
@@ -42,7 +46,8 @@ public final class Forecast {
             long behindMillis,
             long repeatsWithout,
             long repeatsWith,
-            List<String> skippedGroups) {
+            List<String> skippedGroups,
+            Map<String, Long> repeatsByGroup) {
         this.outcome = outcome;
         this.kind = kind;
         this.cause = cause;
@@ -53,5 +58,6 @@ public final class Forecast {
         this.repeatsWithout = repeatsWithout;
         this.repeatsWith = repeatsWith;
         this.skippedGroups = skippedGroups;
+        this.repeatsByGroup = repeatsByGroup;
     }
 }

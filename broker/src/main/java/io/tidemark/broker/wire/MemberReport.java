@@ -1,5 +1,8 @@
 package io.tidemark.broker.wire;
 
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,8 +17,11 @@ public final class MemberReport {
     private static final int NAME_LENGTH_MAX = 255;
     private static final int SENTENCE_LENGTH_MAX = 1_000;
 
-    /** The characters of the groups that one exception names. With this, the largest report stays below a node's 16 KiB. */
+    /** The characters of the groups in one list. With this, the largest report stays below a node's 16 KiB. */
     private static final int GROUP_CHARACTERS_MAX = 400;
+
+    /** A larger report has no room for the top groups and the neighbours. */
+    private static final int BYTES_BEFORE_EXTRAS_MAX = 12 << 10;
 
     private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
 
@@ -52,7 +58,11 @@ public final class MemberReport {
 
     private final ByteWriter out = new ByteWriter();
 
-    /** Encodes a report. Texts and lists are cut to what nodes accept. */
+    /**
+     * Encodes a report. Texts and lists are cut to what nodes accept.
+     *
+     * @param neighbours other brokers of the RocketMQ cluster, each with whether it is retired
+     */
     public MemberReport(
             String address,
             Identity identity,
@@ -61,7 +71,8 @@ public final class MemberReport {
             Forecast forecast,
             String link,
             List<Peer> peers,
-            List<Uncovered> uncovered) {
+            List<Uncovered> uncovered,
+            Map<String, Boolean> neighbours) {
         out.varint(VERSION);
         name(address);
         out.varint(identity.session);
@@ -79,6 +90,37 @@ public final class MemberReport {
         });
         out.varint(uncovered.size() + 1);
         uncovered.forEach(this::write);
+        if (out.size() <= BYTES_BEFORE_EXTRAS_MAX && (!forecast.repeatsByGroup.isEmpty() || !neighbours.isEmpty())) {
+            writeTopGroups(forecast.repeatsByGroup);
+            out.varint(neighbours.size());
+            neighbours.forEach((broker, isRetired) -> {
+                name(broker);
+                out.varint(isRetired ? 1 : 0);
+            });
+        }
+    }
+
+    private void writeTopGroups(Map<String, Long> repeats) {
+        List<String> groups = new ArrayList<>(repeats.keySet());
+        groups.sort(Comparator.comparingLong(group -> -repeats.getOrDefault(group, 0L)));
+        list(first(groups), group -> {
+            name(group);
+            out.varint(repeats.getOrDefault(group, 0L));
+        });
+    }
+
+    /** Returns the first groups, as many as have {@link #GROUP_CHARACTERS_MAX} together. */
+    private static List<String> first(Collection<String> groups) {
+        List<String> named = new ArrayList<>();
+        int characters = 0;
+        for (String group : groups) {
+            characters += Math.min(group.length(), NAME_LENGTH_MAX);
+            if (characters > GROUP_CHARACTERS_MAX) {
+                break;
+            }
+            named.add(group);
+        }
+        return named;
     }
 
     public byte[] toBytes() {
@@ -105,16 +147,7 @@ public final class MemberReport {
         name(uncovered.kind);
         text(uncovered.description, SENTENCE_LENGTH_MAX);
         text(uncovered.remedy, SENTENCE_LENGTH_MAX);
-        List<String> named = new ArrayList<>();
-        int characters = 0;
-        for (String group : uncovered.groups) {
-            characters += Math.min(group.length(), NAME_LENGTH_MAX);
-            if (characters > GROUP_CHARACTERS_MAX) {
-                break;
-            }
-            named.add(group);
-        }
-        list(named, this::name);
+        list(first(uncovered.groups), this::name);
         out.varint(uncovered.groups.size());
         out.varint(Math.max(0, uncovered.repeats + 1));
     }

@@ -5,12 +5,8 @@ import java.io.IOException;
 
 /** Takes a member's reports. Calls block, and only one thread may make them. */
 public interface MemberSink extends Closeable {
-    /**
-     * Sends a report. Writes nothing to Tidemark's log. A node of 0.3.0 or earlier rejects it as {@code UNSUPPORTED}.
-     *
-     * @return the milliseconds since an operator retired the broker's lost members, or -1
-     */
-    long reportMember(MemberReport report) throws IOException;
+    /** Sends a report. Writes nothing to Tidemark's log. A node of 0.3.0 or earlier rejects it as {@code UNSUPPORTED}. */
+    Retirements reportMember(MemberReport report) throws IOException;
 
     @Override
     void close();

@@ -8,14 +8,21 @@ import java.util.regex.Pattern;
 final class NodeIdentity {
     private static final int NODE_STATUS = 11003;
 
+    /** Occurs once for each member in a status. */
+    private static final String MEMBER = "\"raft\":";
+
     final String clusterId;
     final String name;
     final boolean hasLeader;
 
-    NodeIdentity(String clusterId, String name, boolean hasLeader) {
+    /** Whether its cluster has other members. */
+    final boolean hasPeers;
+
+    NodeIdentity(String clusterId, String name, boolean hasLeader, boolean hasPeers) {
         this.clusterId = clusterId;
         this.name = name;
         this.hasLeader = hasLeader;
+        this.hasPeers = hasPeers;
     }
 
     static Request request() {
@@ -30,7 +37,7 @@ final class NodeIdentity {
             throw new RejectedException("UNAVAILABLE", server + ": the node is starting, or has not joined a cluster");
         }
         return new NodeIdentity(
-                clusterId, member(json, "name"), !member(json, "leader").isEmpty());
+                clusterId, member(json, "name"), !member(json, "leader").isEmpty(), json.indexOf(MEMBER) != json.lastIndexOf(MEMBER));
     }
 
     /** Returns the first string with this name. The node's own members precede the nested ones, and need no escapes. */

@@ -1,5 +1,7 @@
 package io.tidemark.broker.wire;
 
+import java.util.Arrays;
+import java.util.stream.Collectors;
 import io.tidemark.broker.settings.PluginSettings;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -154,10 +156,12 @@ public final class TidemarkConnection implements Tidemark, MemberSink {
     }
 
     @Override
-    public long reportMember(MemberReport report) throws IOException {
+    public Retirements reportMember(MemberReport report) throws IOException {
         // Nodes ignore a duplicate, so a silent node need not delay the report.
         return cluster.read(
-                () -> request(REPORT_MEMBER).body(report.toBytes()), response -> response.number("retiredMillis"));
+                () -> request(REPORT_MEMBER).body(report.toBytes()), response -> new Retirements(
+                response.number("retiredMillis"),
+                Arrays.stream(response.optionalText("retiredBrokers").split(",", -1)).filter(name -> !name.isEmpty()).collect(Collectors.toList())));
     }
 
     @Override

@@ -13,10 +13,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AdminCommitsTest {
+    private static final String PROGRESS = "{{\"consumerOffset\":10,\"pullOffset\":4},{\"consumerOffset\":9},{\"consumerOffset\":0}}";
+
     private long nanos;
     private final AdminSession session = new AdminSession("192.0.2.7", () -> nanos);
     private final AdminCommits commits =
-            new AdminCommits(() -> Map.of("t@g", Map.of(0, 10L, 1, 10L)), row -> Map.of(1, 30L));
+            new AdminCommits(() -> Map.of("t@g", Map.of(0, 10L, 1, 10L), "t@h", Map.of(0, 8L)), row -> Map.of(1, 30L));
 
     private @Nullable AdminCommand commit(String row, int queueId, long offset) {
         return commits.commandOf(session, row, queueId, offset, true);
@@ -29,9 +31,9 @@ class AdminCommitsTest {
 
     @Test
     void theQueuesOfAResetAreOneCommandAndItsRepetitionIsAnother() {
-        session.inspected("g");
+        session.inspected("g", PROGRESS);
         AdminCommand first = resetQueue(0);
-        session.inspected("polled-by-the-dashboard");
+        session.inspected("polled-by-the-dashboard", PROGRESS);
 
         assertThat(first.kind).isEqualTo(AdminCommand.Kind.RESET);
         assertThat(first.address).isEqualTo("192.0.2.7");
@@ -41,13 +43,20 @@ class AdminCommitsTest {
 
     @Test
     void commitsOfAnInspectedGroupsOffsetsToAnotherGroupAreOneClone() {
-        session.inspected("g");
+        session.inspected("g", PROGRESS);
         AdminCommand clone = requireNonNull(commit("t@copy", 0, 10));
 
         assertThat(clone.reason).isEqualTo("cloned at the broker from group g");
         assertThat(commit("t@copy", 1, 9)).isSameAs(clone);
         assertThat(commit("%RETRY%g@copy", 0, 0)).isSameAs(clone);
         assertThat(commit("t@other", 0, 11)).isNull();
+    }
+
+    @Test
+    void anOffsetThatTheInspectedGroupDidNotHaveIsNoClone() {
+        session.inspected("g", PROGRESS);
+
+        assertThat(requireNonNull(commit("t@h", 0, 4)).kind).isEqualTo(AdminCommand.Kind.RESET);
     }
 
     @Test
@@ -63,14 +72,14 @@ class AdminCommitsTest {
         assertThat(commit("t@g", 1, 31)).isNotNull();
         assertThat(commit("t@g", 1, 30)).isNull();
 
-        session.inspected("g");
+        session.inspected("g", PROGRESS);
         assertThat(commit("t@g", 1, 30)).isNotNull();
         assertThat(commit("t@g", 1, 10)).isNull();
     }
 
     @Test
     void aCommitLongAfterThePreparationIsOrdinary() {
-        session.inspected("g");
+        session.inspected("g", PROGRESS);
         session.lookedUp("t", 0, 50);
         nanos += Duration.ofSeconds(10).toNanos();
 
@@ -81,7 +90,7 @@ class AdminCommitsTest {
     @Test
     void aConsumersCommitIsAResetOnlyIfItMovesBackAndNamesNoBroker() {
         session.markAsConsumer();
-        session.inspected("g");
+        session.inspected("g", PROGRESS);
 
         assertThat(commits.commandOf(session, "t@g", 0, 5, true)).isNull();
         assertThat(commits.commandOf(session, "t@g", 0, 15, false)).isNull();

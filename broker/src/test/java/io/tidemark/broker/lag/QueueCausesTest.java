@@ -108,6 +108,13 @@ class QueueCausesTest {
         assertThat(causesAfter(5)).isEmpty();
     }
 
+    @Test
+    void aResetOfAStoppedGroupShowsNoConsumer() {
+        resetTo6();
+
+        assertThat(Objects.requireNonNull(after(5).details()).groups()).isEmpty();
+    }
+
     private void resetTo6() {
         queues.lockHolder = new QueueClient("a", "127.0.0.1:1");
         after(10);

@@ -44,7 +44,7 @@ class SentResetsTest {
     }
 
     private Commit pull(long offset) {
-        resets.pulled(ROW, 0, offset);
+        resets.pulled(ROW, 0, offset, 32);
         return commit(offset);
     }
 
@@ -103,19 +103,19 @@ class SentResetsTest {
     @Test
     void aPullConsumerRepeatsItsOldCommitUntilItHasReplayedThatFar() {
         reset(100, Delivery.WITH_NEXT_PULL);
-        resets.pulled(ROW, 0, 300);
-        resets.pulled(ROW, 0, 100);
+        resets.pulled(ROW, 0, 300, 32);
+        resets.pulled(ROW, 0, 100, 32);
         seconds += 60;
         assertThat(commit(300)).isEqualTo(DROP);
 
-        resets.pulled(ROW, 0, 300);
+        resets.pulled(ROW, 0, 300, 32);
         assertThat(commit(300)).isEqualTo(STORE);
     }
 
     @Test
     void aSkipToTheEndStaysUntilAPullConsumerCommitsALaterMessage() {
         reset(500, Delivery.WITH_NEXT_PULL);
-        resets.pulled(ROW, 0, 500);
+        resets.pulled(ROW, 0, 500, 32);
         seconds += 3_600;
 
         assertThat(List.of(commit(300), commit(501))).containsExactly(DROP, STORE);
@@ -138,6 +138,15 @@ class SentResetsTest {
 
         resets = create(false);
         reset(100, Delivery.SENT);
+        assertThat(commit(300)).isEqualTo(STORE);
+    }
+
+    @Test
+    void theOnlyCommitOfAConsumerThatReplaysAtOnceIsStored() {
+        reset(100, Delivery.WITH_NEXT_PULL);
+        resets.pulled(ROW, 0, 100, 32);
+        resets.pulled(ROW, 0, 270, 32);
+
         assertThat(commit(300)).isEqualTo(STORE);
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.member;
 
+import io.tidemark.broker.wire.Retirements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.PluginLog;
@@ -59,12 +60,12 @@ class MemberReporterTest {
         }
 
         @Override
-        public long reportMember(io.tidemark.broker.wire.MemberReport report) throws IOException {
+        public Retirements reportMember(io.tidemark.broker.wire.MemberReport report) throws IOException {
             if (isNodeOld) {
                 throw new RejectedException("UNSUPPORTED", "code 11052");
             }
             sent.add(MemberReport.decode(report.toBytes()));
-            return retiredMillis;
+            return new Retirements(retiredMillis, retiredBrokers);
         }
 
         @Override
@@ -87,10 +88,14 @@ class MemberReporterTest {
         }
     }
 
+    private List<String> retiredBrokers = List.of();
+    private final Path retiredFile;
+
     MemberReporterTest(@TempDir Path store) {
         Surroundings all = new Surroundings();
         Forecast forecast = new Forecast(
-                Forecast.Outcome.UNKNOWN, "starting", "x".repeat(2_000), "", "master", 7, -1, -1, -1, List.of());
+                Forecast.Outcome.UNKNOWN, "starting", "x".repeat(2_000), "", "master", 7, -1, -1, -1, List.of(), Map.of("small", 1L, "large", 9L));
+        retiredFile = store.resolve("retired");
         reporter = new MemberReporter(
                 () -> "m:1",
                 new Identity(-5, "full", "1", "5"),
@@ -98,6 +103,7 @@ class MemberReporterTest {
                 all,
                 all,
                 new KnownPeers(store.resolve("peers"), all::warn),
+ new Neighbours(() -> List.of("b", "c"), retiredFile, all::warn),
                 all,
                 all);
     }
@@ -154,12 +160,13 @@ class MemberReporterTest {
                                 most,
                                 most,
                                 most,
-                                Collections.nCopies(99, name)),
+                                Collections.nCopies(99, name), many.stream().collect(Collectors.toMap(group -> group, group -> most))),
                         name,
                         Collections.nCopies(99, new io.tidemark.broker.wire.MemberReport.Peer(name, true, most)),
                         Stream.of(Gap.values())
-                                .map(gap -> ofGroups.contains(gap) ? gap.foundIn(many, most) : gap.found())
-                                .toList())
+                                .map(gap -> ofGroups.contains(gap) ? gap.foundIn(many, most) : gap == Gap.MISSPELT_SETTING ? gap.found("x".repeat(500)) : gap.found())
+                                .toList(),
+                        new Neighbours(() -> List.copyOf(many), retiredFile, log::add).next())
                 .toBytes();
 
         assertThat(MemberReport.decode(body).uncovered()).hasSize(Gap.values().length);
@@ -190,5 +197,23 @@ class MemberReporterTest {
 
         assertThat(log).containsExactly("info");
         assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void reportsItsGroupsAndNeighboursAndRemembersARetirement() {
+        retiredBrokers = List.of("c");
+        reporter.step(() -> 0);
+
+        assertThat(sent.get(0).topGroups()).isEqualTo(Map.of("small", 1L, "large", 9L));
+        assertThat(sent.get(0).neighbours()).isEqualTo(Map.of("b", false, "c", false));
+        assertThat(new Neighbours(() -> List.of("b", "c"), retiredFile, log::add).next()).isEqualTo(Map.of("b", false, "c", true));
+    }
+
+    @Test
+    void successiveReportsNameAllBrokersOfALargeCluster() {
+        List<String> names = IntStream.range(1_000, 1_500).mapToObj(i -> "broker-" + i).toList();
+        Neighbours neighbours = new Neighbours(() -> names, retiredFile, log::add);
+
+        assertThat(IntStream.range(0, 7).mapToObj(i -> neighbours.next()).flatMap(some -> some.keySet().stream())).containsAll(names);
     }
 }

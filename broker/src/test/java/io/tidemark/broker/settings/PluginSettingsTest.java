@@ -146,7 +146,6 @@ class PluginSettingsTest {
                     tidemarkTlsKey=broker.key         | tidemarkTlsKey is set, but tidemarkTlsCertificate is not
                     tidemarkTlsCertificate=broker.crt | tidemarkTlsCertificate is set, but tidemarkTlsKey is not
                     tidemarkTlsTrust=missing.crt      | missing.crt: no such file
-                    tidemarkSecretKeyhunter2          | unknown setting tidemarkSecretKey...
                     """)
     void explainsAnInvalidSettingWithoutTheSecret(String line, String message) {
         assertThatIllegalArgumentException()
@@ -158,15 +157,30 @@ class PluginSettingsTest {
     @ParameterizedTest
     @CsvSource({
         "tidemarkServer, tidemarkServers",
+        "tidmarkStrict, tidemarkStrict",
         "tidemark.servers, tidemarkServers",
         "TIDEMARKSTRICT, tidemarkStrict",
         "tidemarkSecretkeyFile, tidemarkSecretKeyFile",
         "tidemarkRequestTimeout, tidemarkRequestTimeoutMillis"
     })
-    void suggestsTheNearestNameEvenWithoutAServer(String written, String nearest) {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> load(written + "=x"))
-                .withMessageContainingAll("unknown setting " + written + " ", "did you mean " + nearest + "?");
+    void warnsOfAMisspeltKeyAndSuggestsTheNearest(String written, String nearest) throws IOException {
+        PluginSettings settings = load(SERVERS, written + "=x");
+
+        assertThat(settings.warnings()).containsExactly(written + " is not a setting; did you mean " + nearest + "?");
+        assertThat(settings.observes()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tidmarkMode=observe", "tidemarkMod=full", "tidemark.mode=observe", "tidemarkObserve=true"})
+    void aMisspeltModeObservesUnlessTheModeIsSetToo(String line) throws IOException {
+        assertThat(load(SERVERS, line).observes()).isTrue();
+        assertThat(load(SERVERS, line).warnings()).singleElement().asString().contains("tidemarkMode? The plug-in only observes");
+        assertThat(load(SERVERS, line, "tidemarkMode=full").observes()).isFalse();
+    }
+
+    @Test
+    void aWarningOmitsASecretThatLacksItsEqualsSign() throws IOException {
+        assertThat(load(SERVERS, "tidemarkSecretKeyhunter2").warnings()).asString().contains("tidemarkSecretKey...").doesNotContain("hunter2");
     }
 
     @Test

@@ -65,7 +65,7 @@ class ClusterChoiceTest {
             char id = words[i].charAt(0);
             if (id != '-') {
                 NodeIdentity node =
-                        new NodeIdentity(String.valueOf(Character.toUpperCase(id)), "n" + i, Character.isUpperCase(id));
+                        new NodeIdentity(String.valueOf(Character.toUpperCase(id)), "n" + i, Character.isUpperCase(id), true);
                 votes.add(new Vote("s" + i, node, words[i].endsWith("*")));
             }
         }

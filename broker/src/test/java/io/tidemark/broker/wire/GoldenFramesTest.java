@@ -1,5 +1,6 @@
 package io.tidemark.broker.wire;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
@@ -68,14 +69,14 @@ class GoldenFramesTest {
                         250,
                         600,
                         -1,
-                        List.of("caf\u00e9")),
+                        List.of("caf\u00e9"), Map.of()),
                 "10.0.0.2:40000",
                 List.of(
                         new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
                         new MemberReport.Peer("10.0.0.3:40001", false, 70)),
-                List.of(new Uncovered("late-commits", "Late.", "Commit.", Set.of("caf\u00e9"), 550)));
+                List.of(new Uncovered("late-commits", "Late.", "Commit.", Set.of("caf\u00e9"), 550)), Map.of());
 
-        assertThat(((MemberSink) tidemark).reportMember(report)).isEqualTo(-1);
+        assertThat(((MemberSink) tidemark).reportMember(report).membersMillis).isEqualTo(-1);
         assertSent("member-request-uncovered");
     }
 

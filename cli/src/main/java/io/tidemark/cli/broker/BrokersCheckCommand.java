@@ -1,5 +1,6 @@
 package io.tidemark.cli.broker;
 
+import io.tidemark.cli.connect.WatchOption;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -32,7 +33,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Shows whether each broker's next failover is protected.",
             "The verdict is PROTECTED, UNPROTECTED or UNKNOWN, with a cause and a remedy."
-                    + " Exceptions name the progress that it does not cover."
+                    + " A broker of the same RocketMQ cluster that has no plug-in is listed as not covered."
++ " Exceptions name the progress that it does not cover."
                     + " The exit code is 0 if all brokers are protected, 5 if there is no such broker, and otherwise 1."
         },
         footerHeading = "%nExample:%n",
@@ -56,6 +58,14 @@ final class BrokersCheckCommand implements Callable<Integer> {
                     "Wait up to this long for PROTECTED, such as 90s. Only reports that arrive after the command has started count.")
     private Duration wait = Duration.ZERO;
 
+    @Option(
+            names = "--allow-observing",
+            description = "Also accept a broker that observes correctly, and would be protected in full mode. This gates a pilot's rollout.")
+    private boolean allowObserving;
+
+    @Mixin
+    private final WatchOption watch = new WatchOption();
+
     @Mixin
     private final OutputOption output = new OutputOption();
 
@@ -65,10 +75,15 @@ final class BrokersCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
-        List<BrokerCheck> brokers;
         try (TidemarkClient client = servers.client()) {
-            brokers = wait.isZero() ? read(client) : await(client);
+            return watch.show(terminal, () -> {
+                List<BrokerCheck> brokers = wait.isZero() ? read(client) : await(client);
+                return () -> print(brokers);
+            });
         }
+    }
+
+    private int print(List<BrokerCheck> brokers) throws IOException, CommandFailedException {
         VerdictRows.print(terminal, output, brokers);
         if (brokers.isEmpty()) {
             throw name == null
@@ -102,8 +117,8 @@ final class BrokersCheckCommand implements Callable<Integer> {
                     return brokers;
                 }
                 obstacles = brokers.stream()
+                        .filter(check -> !passes(check))
                         .map(BrokerCheck::verdict)
-                        .filter(broker -> broker.verdict() != Verdict.PROTECTED)
                         .map(broker -> broker.broker() + " is " + broker.verdict() + " (" + broker.kind() + ")")
                         .toList();
             } catch (UnavailableException | BusyException e) {
@@ -127,9 +142,12 @@ final class BrokersCheckCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private static boolean areProtected(List<BrokerCheck> brokers) {
-        return !brokers.isEmpty()
-                && brokers.stream().map(BrokerCheck::verdict).allMatch(broker -> broker.verdict() == Verdict.PROTECTED);
+    private boolean areProtected(List<BrokerCheck> brokers) {
+        return !brokers.isEmpty() && brokers.stream().allMatch(this::passes);
+    }
+
+    private boolean passes(BrokerCheck check) {
+        return check.verdict().verdict() == Verdict.PROTECTED || (allowObserving && check.wouldBeProtected());
     }
 
     private static boolean areNewerThan(List<BrokerCheck> brokers, long ageMillis) {

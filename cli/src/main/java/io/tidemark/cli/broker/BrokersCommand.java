@@ -15,6 +15,7 @@ public final class BrokersCommand {
         return new CommandLine(new BrokersCommand())
                 .addSubcommand(new BrokersListCommand(terminal))
                 .addSubcommand(new BrokersCheckCommand(terminal))
+                .addSubcommand(new BrokersReportCommand(terminal))
                 .addSubcommand(new BrokersHistoryCommand(terminal))
                 .addSubcommand(new BrokersRetireCommand(terminal))
                 .addSubcommand(new BrokersForgetCommand(terminal));

@@ -1,5 +1,6 @@
 package io.tidemark.cli.broker;
 
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "retire",
         description = {
-            "Removes a broker's stopped and vanished members from its verdict.",
+            "Removes a broker's stopped and vanished members from its verdict, or a broker without the plug-in from the list.",
             "Use it after you have removed a slave for good. It changes no offset, and a member that returns counts again."
         },
         footerHeading = "%nExample:%n",
@@ -52,6 +53,14 @@ final class BrokersRetireCommand implements Callable<Integer> {
                     .filter(listed -> listed.broker().equals(name))
                     .findFirst()
                     .orElseThrow(() -> BrokersCheckCommand.notFound(name));
+            if (broker.kind().equals(BrokerCheck.NOT_COVERED)) {
+                terminal.say(name + " has no plug-in. Once retired, it is listed again only if it gets one.");
+                if (plans.approves(terminal)) {
+                    client.operation(reason.text()).retireBrokerMembers(name);
+                    terminal.say("Retired " + name + ".");
+                }
+                return ExitCode.DONE;
+            }
             List<BrokerVerdict.Member> left = broker.members().stream()
                     .filter(BrokerVerdict.Member::hasLeft)
                     .toList();

@@ -1,5 +1,7 @@
 package io.tidemark.cli.broker;
 
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.core.protocol.verdict.Uncovered;
@@ -15,12 +17,12 @@ final class UncoveredText {
     private UncoveredText() {}
 
     /** Returns the cells of {@link #COLUMNS}. */
-    static List<Object> cells(List<Uncovered> uncovered) {
-        return List.of(
+    static List<@Nullable Object> cells(List<Uncovered> uncovered) {
+        return Arrays.<@Nullable Object>asList(
                 join(uncovered, Uncovered::kind, "; "),
                 uncovered.stream().allMatch(each -> each.repeats() >= 0)
-                        ? uncovered.stream().mapToLong(Uncovered::repeats).sum()
-                        : -1,
+                        ? (Long) uncovered.stream().mapToLong(Uncovered::repeats).sum()
+                        : null,
                 join(uncovered, each -> describe(each) + " Remedy: " + each.remedy(), " | "));
     }
 

@@ -1,5 +1,8 @@
 package io.tidemark.cli.broker;
 
+import java.time.Duration;
+import io.tidemark.cli.time.Durations;
+import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,20 +46,25 @@ final class VerdictRows {
         if (output.forPeople()) {
             for (int i = 0; i < brokers.size(); i++) {
                 terminal.out().print(i == 0 ? "" : System.lineSeparator());
-                printText(terminal.out(), brokers.get(i));
-                printMembers(terminal, output, brokers.get(i).verdict().members());
+                printText(terminal, brokers.get(i));
+                if (!brokers.get(i).verdict().members().isEmpty()) {
+                    terminal.out().println();
+                    printMembers(terminal, output, brokers.get(i).verdict().members());
+                }
             }
-            if (brokers.stream().map(BrokerCheck::verdict).anyMatch(VerdictRows::hasFigure)) {
+            if (brokers.stream().anyMatch(check -> check.stake() != null || hasFigure(check.verdict()))) {
                 terminal.say(
                         "The repeats count consumers that restart or rebalance. A consumer that keeps its queues continues from its own memory.");
             }
         } else if (output.format() == OutputFormat.json) {
-            try (RowPrinter rows = output.rows(terminal, columns(List.of("members"), List.of("uncovered")))) {
+            try (RowPrinter rows = output.rows(terminal, columns(List.of("members"), List.of("uncovered", "wouldBeProtected", "stake")))) {
                 for (BrokerCheck check : brokers) {
                     BrokerVerdict broker = check.verdict();
-                    List<@Nullable Object> cells = cells(broker, broker.skippedGroups());
+                    List<@Nullable Object> cells = cells(broker, broker.skippedGroups(), Long::valueOf);
                     cells.add(broker.members());
                     cells.add(check.uncovered());
+                    cells.add(check.wouldBeProtected());
+                    cells.add(check.stake());
                     rows.row(cells.toArray());
                 }
             }
@@ -73,58 +82,88 @@ final class VerdictRows {
     }
 
     private static void printCsv(Terminal terminal, OutputOption output, List<BrokerCheck> brokers) throws IOException {
-        try (RowPrinter rows = output.rows(terminal, columns(MEMBER_COLUMNS, UncoveredText.COLUMNS))) {
+        List<String> more = Stream.of(UncoveredText.COLUMNS, List.of("wouldBeProtected"), StakeCells.COLUMNS).flatMap(List::stream).toList();
+        try (RowPrinter rows = output.rows(terminal, columns(MEMBER_COLUMNS, more))) {
             for (BrokerCheck check : brokers) {
                 BrokerVerdict broker = check.verdict();
-                for (Member member : broker.members()) {
-                    List<@Nullable Object> cells =
-                            cells(broker, new FreeText(String.join("; ", broker.skippedGroups())));
-                    cells.addAll(cells(member));
+                List<List<@Nullable Object>> members = broker.members().isEmpty()
+                        ? List.of(Arrays.asList(new @Nullable Object[MEMBER_COLUMNS.size()]))
+                        : broker.members().stream().map(VerdictRows::cells).toList();
+                for (List<@Nullable Object> member : members) {
+                    List<@Nullable Object> cells = cells(
+                            broker, new FreeText(String.join("; ", broker.skippedGroups())), repeats -> repeats < 0 ? null : (Long) repeats);
+                    cells.addAll(member);
                     cells.addAll(UncoveredText.cells(check.uncovered()));
+                    cells.add(check.wouldBeProtected());
+                    cells.addAll(StakeCells.of(check.stake()));
                     rows.row(cells.toArray());
                 }
             }
         }
     }
 
-    private static void printText(PrintWriter out, BrokerCheck check) {
+    /** Returns a verdict as people read it. */
+    static String word(BrokerCheck check) {
+        if (check.verdict().kind().equals(BrokerCheck.NOT_COVERED)) {
+            return "NOT COVERED";
+        }
+        return check.wouldBeProtected() && check.verdict().verdict() != Verdict.PROTECTED ? "OBSERVING" : check.verdict().verdict().name();
+    }
+
+    private static void printText(Terminal terminal, BrokerCheck check) {
         BrokerVerdict broker = check.verdict();
         List<Uncovered> uncovered = check.uncovered();
-        out.println(broker.broker() + ": " + broker.verdict()
+        terminal.out().println(new FreeText(broker.broker()) + ": " + terminal.coloured(word(check))
+                + (word(check).equals("OBSERVING") ? " (UNPROTECTED until it runs in full mode)" : "")
                 + (uncovered.isEmpty() ? "" : ", with " + ChangePlan.count(uncovered.size(), "exception")));
-        printCause(out, broker.cause(), broker.remedy());
+        printCause(terminal, broker.cause(), broker.remedy());
         for (Member member : broker.members()) {
-            if (member.verdict() != Verdict.PROTECTED && !broker.cause().startsWith(member.cause())) {
-                printCause(out, member.cause(), member.remedy());
+            if (member.verdict() != Verdict.PROTECTED && !broker.cause().startsWith(member.cause()) && !member.kind().equals("observing")) {
+                printCause(terminal, member.cause(), member.remedy());
             }
         }
         if (!broker.skippedGroups().isEmpty()) {
-            out.println("  Groups that Tidemark cannot store, and does not protect: "
-                    + new FreeText(String.join(", ", broker.skippedGroups())));
+            terminal.paragraph(2, "Groups that Tidemark cannot store, and does not protect: " + String.join(", ", broker.skippedGroups()));
+        }
+        printRepeats(terminal, check);
+        for (Uncovered each : uncovered) {
+            terminal.paragraph(2, (each.concernsSettings() ? "Risk: " : "Not covered: ") + UncoveredText.describe(each));
+            terminal.paragraph(4, "Remedy: " + each.remedy());
+        }
+    }
+
+    private static void printRepeats(Terminal terminal, BrokerCheck check) {
+        BrokerVerdict broker = check.verdict();
+        Stake stake = check.stake();
+        String mode = broker.members().stream().anyMatch(member -> member.mode().equals("observe")) ? " (with tidemarkMode=full)" : "";
+        if (stake != null) {
+            terminal.paragraph(2, String.format(
+                    Locale.ROOT,
+                    "In the last %s, a %s would have repeated a mean of %s and a peak of %,d without Tidemark. With it%s, the mean is %,d and the peak %,d.",
+                    Durations.format(Duration.ofMillis(stake.periodMillis())),
+                    broker.judgedBy(),
+                    ChangePlan.count(stake.meanWithout(), "message"),
+                    stake.peakWithout(),
+                    mode,
+                    stake.meanWith(),
+                    stake.peakWith()));
         }
         if (hasFigure(broker)) {
-            out.printf(
+            terminal.paragraph(2, String.format(
                     Locale.ROOT,
-                    "  A %s now would repeat about %s without Tidemark, and %,d with it%s%s.%n",
+                    "A %s now would repeat about %s without Tidemark, and %,d with it%s%s.",
                     broker.judgedBy(),
                     ChangePlan.count(broker.repeatsWithout(), "message"),
                     broker.repeatsWith(),
-                    broker.members().stream().anyMatch(member -> member.mode().equals("observe"))
-                            ? " (with tidemarkMode=full)"
-                            : "",
-                    UncoveredText.besideFigure(uncovered));
+                    mode,
+                    UncoveredText.besideFigure(check.uncovered().stream().filter(each -> !each.concernsSettings()).toList())));
         }
-        for (Uncovered each : uncovered) {
-            out.println("  Not covered: " + new FreeText(UncoveredText.describe(each)));
-            out.println("    Remedy: " + new FreeText(each.remedy()));
-        }
-        out.println();
     }
 
-    private static void printCause(PrintWriter out, String cause, String remedy) {
-        out.println("  " + new FreeText(cause));
+    private static void printCause(Terminal terminal, String cause, String remedy) {
+        terminal.paragraph(2, cause);
         if (!remedy.isEmpty()) {
-            out.println("  Remedy: " + new FreeText(remedy));
+            terminal.paragraph(2, "Remedy: " + remedy);
         }
     }
 
@@ -138,8 +177,8 @@ final class VerdictRows {
                 .toList();
     }
 
-    private static List<@Nullable Object> cells(BrokerVerdict broker, Object skippedGroups) {
-        return new ArrayList<>(List.of(
+    private static List<@Nullable Object> cells(BrokerVerdict broker, Object skippedGroups, LongFunction<@Nullable Long> repeats) {
+        return new ArrayList<>(Arrays.<@Nullable Object>asList(
                 broker.broker(),
                 broker.verdict().name(),
                 new FreeText(broker.kind()),
@@ -147,8 +186,8 @@ final class VerdictRows {
                 new FreeText(broker.remedy()),
                 broker.judgedBy(),
                 broker.observing(),
-                broker.repeatsWithout(),
-                broker.repeatsWith(),
+                repeats.apply(broker.repeatsWithout()),
+                repeats.apply(broker.repeatsWith()),
                 skippedGroups));
     }
 

@@ -1,5 +1,7 @@
 package io.tidemark.cli.cluster;
 
+import io.tidemark.cli.plan.ChangePlan;
+import java.util.regex.Pattern;
 import io.tidemark.cli.connect.EnvironmentDefaults;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.ExitCode;
@@ -45,6 +47,9 @@ final class ClusterStatusCommand implements Callable<Integer> {
     private static final List<String> TABLE_COLUMNS =
             List.of("name", "role", "client", "term", "applied", "positions", "tableHash", "version", "trouble");
 
+    /** The words of the client's failures for a connection or a response that took too long. */
+    private static final Pattern TIMEOUT = Pattern.compile("timed out|within [0-9]+ ms|in time");
+
     private final Terminal terminal;
 
     @Mixin
@@ -79,16 +84,28 @@ final class ClusterStatusCommand implements Callable<Integer> {
         Optional<NodeStatusBody> leader = cluster.leader();
         if (output.forPeople()) {
             terminal.say(leader.map(found -> found.name() + " leads cluster " + found.clusterId() + ".")
-                    .orElse(
-                            cluster.nodes().stream()
-                                            .anyMatch(node -> node.status().isPresent())
-                                    ? "there is no leader: nothing can be committed until a majority of "
-                                            + "the voters is running."
-                                    : "no node reported its status, for the reasons above. Specify the "
-                                            + "cluster with --server, or with "
-                                            + EnvironmentDefaults.SERVERS_VARIABLE + " in the environment."));
+                    .orElseGet(() -> whyNoLeader(cluster)));
         }
         return leader.isPresent() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
+    }
+
+    private String whyNoLeader(ClusterStatus cluster) {
+        long late = cluster.nodes().stream().filter(ClusterStatusCommand::isLate).count();
+        if (late > 0) {
+            return "no leader has responded, and " + ChangePlan.count(late, "node") + " did not respond in time. A node on an overloaded"
+                    + " host may still be running. Try again, or raise --answer-timeout.";
+        } else if (cluster.nodes().stream().anyMatch(node -> node.status().isPresent())) {
+            return "there is no leader: nothing can be committed until a majority of the voters is running.";
+        }
+        return "no node reported its status, for the reasons above."
+                + (servers.areNamed(terminal)
+                        ? ""
+                        : " Specify the cluster with --server, or with " + EnvironmentDefaults.SERVERS_VARIABLE + " in the environment.");
+    }
+
+    /** Whether a request timed out. A host rejects the connection to a node that has ended at once. */
+    private static boolean isLate(NodeReport node) {
+        return TIMEOUT.matcher(node.failure()).find();
     }
 
     /** Prints the row of a queried node and adds its name to {@code shown}. */
@@ -103,7 +120,9 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     .orElseGet(() -> servers.nameOf(node));
             // A member may have been queried at both its given and its advertised address.
             if (shown.add(name)) {
-                row(rows, null, List.of(node.failure()), name, "DOWN", address, null, null, null, null);
+                boolean late = output.forPeople() && isLate(node);
+                String trouble = late ? "did not respond in time, and may be running" : node.failure();
+                row(rows, null, List.of(trouble), name, late ? "NO RESPONSE" : "DOWN", address, null, null, null, null);
             }
             return;
         }

@@ -1,5 +1,7 @@
 package io.tidemark.cli.connect;
 
+import java.util.Map;
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.exit.FileFailure;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -36,6 +39,7 @@ import picocli.CommandLine.Spec;
 /** The connection options of a command. Creates clients, and finds an available node or the leader. */
 public final class Servers {
 
+    private static final String ANSWER_TIMEOUT = "--answer-timeout";
     private static final Duration SILENCE_MIN = Duration.ofSeconds(2);
 
     @Option(
@@ -50,7 +54,7 @@ public final class Servers {
     private List<NamedServer.Several> given = List.of();
 
     @Option(
-            names = "--answer-timeout",
+            names = ANSWER_TIMEOUT,
             defaultValue = "5",
             paramLabel = "SECONDS",
             converter = SecondsConverter.class,
@@ -107,6 +111,27 @@ public final class Servers {
         }
     }
 
+    /** Returns whether the user has named the nodes, in an option or in the environment. */
+    public boolean areNamed(Terminal terminal) {
+        return command.commandLine().getParseResult().hasMatchedOption(EnvironmentDefaults.SERVER_OPTION)
+                || !terminal.environment().getOrDefault(EnvironmentDefaults.SERVERS_VARIABLE, "").isBlank();
+    }
+
+    /** Lists a command's own options for its help, and then those of the connection. */
+    public static String optionList(Help help) {
+        Map<Boolean, List<OptionSpec>> options = help.commandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .collect(Collectors.partitioningBy(option -> isOfConnection(option.longestName()) || option.longestName().equals(ANSWER_TIMEOUT)));
+        List<OptionSpec> connection = options.getOrDefault(true, List.of());
+        return help.optionListExcludingGroups(options.getOrDefault(false, List.of()))
+                + help.optionListGroupSections()
+                + (connection.isEmpty() ? "" : help.createHeading("%nConnection options:%n") + help.optionListExcludingGroups(connection));
+    }
+
+    private static boolean isOfConnection(String option) {
+        return option.equals(EnvironmentDefaults.SERVER_OPTION) || TlsArguments.VARIABLES.containsKey(option) || AccountArguments.VARIABLES.containsKey(option);
+    }
+
     /** Returns the timeout for one response. */
     public Duration answerTimeout() {
         return answerTimeout;
@@ -118,9 +143,7 @@ public final class Servers {
         line.addAll(List.of(words));
         for (OptionSpec option : command.commandLine().getParseResult().matchedOptionsSet()) {
             String name = option.longestName();
-            if (name.equals(EnvironmentDefaults.SERVER_OPTION)
-                    || TlsArguments.VARIABLES.containsKey(name)
-                    || AccountArguments.VARIABLES.containsKey(name)) {
+            if (isOfConnection(name)) {
                 for (String value : option.originalStringValues()) {
                     line.addAll(option.arity().max() == 0 ? List.of(name) : List.of(name, value));
                 }

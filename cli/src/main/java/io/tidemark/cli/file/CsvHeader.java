@@ -143,6 +143,8 @@ final class CsvHeader {
     /** Returns a cell of an aligned line, or "" for a column that the header lacks. */
     String cell(List<String> cells, CsvColumn column) {
         Integer place = places.get(column);
-        return place == null ? "" : cells.get(place);
+        String cell = place == null ? "" : cells.get(place);
+        // The command's CSV output puts an apostrophe before a name that begins with a dash.
+        return cell.startsWith("'-") ? cell.substring(1) : cell;
     }
 }

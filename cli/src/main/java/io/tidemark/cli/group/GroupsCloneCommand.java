@@ -1,5 +1,6 @@
 package io.tidemark.cli.group;
 
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -89,6 +90,7 @@ final class GroupsCloneCommand implements Callable<Integer> {
             PositionChoice ofSource = new PositionChoice(Optional.of(source), topic, chosenBroker, Set.of());
             CloneMoves moves = new CloneMoves(present.chosen(ofSource), destination);
             if (moves.isEmpty()) {
+                GroupSuggestion.offer(client, terminal, source);
                 throw new CommandFailedException(
                         ExitCode.NOT_FOUND,
                         "there is nothing to clone: " + source

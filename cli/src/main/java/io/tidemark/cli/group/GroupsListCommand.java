@@ -1,5 +1,7 @@
 package io.tidemark.cli.group;
 
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.connect.WatchOption;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
@@ -50,29 +52,37 @@ final class GroupsListCommand implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
+    @Mixin
+    private final WatchOption watch = new WatchOption();
+
     GroupsListCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
-    public Integer call() throws TidemarkException, IOException {
+    public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         GroupFilter filter = options.groupFilter();
         try (TidemarkClient client = servers.client()) {
-            try {
-                printWithLag(selection.list(client, filter).stream()
-                        .filter(group -> options.admits(ShownStatus.of(group)))
-                        .toList());
-            } catch (RefusedException olderNode) {
-                if (!options.isPlain() || selection.isGiven()) {
-                    throw olderNode;
-                }
-                printWithoutLag(client.listGroups());
-            }
+            return watch.show(terminal, () -> read(client, filter));
         }
-        return ExitCode.DONE;
     }
 
-    private void printWithLag(List<GroupLag> groups) throws IOException {
+    private WatchOption.Print read(TidemarkClient client, GroupFilter filter) throws TidemarkException {
+        try {
+            List<GroupLag> groups = selection.list(client, filter).stream()
+                    .filter(group -> options.admits(ShownStatus.of(group)))
+                    .toList();
+            return () -> printWithLag(groups);
+        } catch (RefusedException olderNode) {
+            if (!options.isPlain() || selection.isGiven()) {
+                throw olderNode;
+            }
+            List<GroupSummary> groups = client.listGroups();
+            return () -> printWithoutLag(groups);
+        }
+    }
+
+    private int printWithLag(List<GroupLag> groups) throws IOException {
         List<String> columns = Stream.concat(COLUMNS.stream(), LagCells.groupColumns(output).stream())
                 .toList();
         try (RowPrinter rows = output.rows(terminal, columns)) {
@@ -94,14 +104,16 @@ final class GroupsListCommand implements Callable<Integer> {
             terminal.say("The lag of " + ChangePlan.count(partial, "group") + " leaves out queues that no broker has"
                     + " reported. 'tidemark groups describe' shows which.");
         }
+        return ExitCode.DONE;
     }
 
-    private void printWithoutLag(List<GroupSummary> groups) throws IOException {
+    private int printWithoutLag(List<GroupSummary> groups) throws IOException {
         try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
             for (GroupSummary group : groups) {
                 rows.row(cells(group).toArray());
             }
         }
+        return ExitCode.DONE;
     }
 
     private static List<@Nullable Object> cells(GroupSummary group) {

@@ -1,5 +1,6 @@
 package io.tidemark.cli.history;
 
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
@@ -27,9 +28,10 @@ public final class DeletedGroups {
 
     private DeletedGroups() {}
 
-    /** Reports a group's deletion. Prints nothing if the group has positions, or if history does not know. */
+    /** Suggests a similar name, and reports the group's deletion. Prints nothing if the group has positions, or if history does not know. */
     public static void report(Servers servers, Terminal terminal, String group) {
         try (TidemarkClient client = servers.client()) {
+            GroupSuggestion.offer(client, terminal, group);
             for (HistoryEvent deletion : client.history()
                     .events(HistoryQuery.ofGroup(group).deletions())
                     .items()) {

@@ -1,5 +1,6 @@
 package io.tidemark.cli.offset;
 
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -119,6 +120,9 @@ final class OffsetsResetCommand implements Callable<Integer> {
             ChangePlan plan = ChangePlan.ofEvery(
                     past.isPresent() ? moves.toPast(past.get()) : moves.to(target, allBrokers, brokerAccess));
             if (plan.isEmpty()) {
+                if (names.group().isPresent()) {
+                    GroupSuggestion.offer(client, terminal, names.group().get());
+                }
                 throw new CommandFailedException(
                         ExitCode.NOT_FOUND,
                         "there is no such position. 'tidemark groups describe' lists a group's positions. "

@@ -69,7 +69,7 @@ final class OtherBrokers {
             report(terminal, remedy);
             return onAnyBroker.withBroker(Optional.of(""));
         }
-        terminal.say("The default broker has no such position, so this covers " + counts() + ".");
+        terminal.say("This covers " + counts() + ".");
         return substitutes().size() == 1
                 ? onAnyBroker.withBroker(Optional.of(positionsByBroker.firstKey()))
                 : onAnyBroker;

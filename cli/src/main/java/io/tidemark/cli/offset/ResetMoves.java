@@ -1,5 +1,6 @@
 package io.tidemark.cli.offset;
 
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.bookmark.SavedPositions;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
@@ -121,6 +122,9 @@ final class ResetMoves {
                 : present.chosen(names.on(choice.broker(), Set.of())).stream()
                         .map(GroupPosition::key)
                         .toList();
+        if (keys.isEmpty() && choice.topic().isPresent() && choice.group().isPresent()) {
+            GroupSuggestion.offer(client, terminal, choice.group().get());
+        }
         QueueLookup lookup = new QueueLookup(inQueue, client.listBrokers(), access, servers, terminal);
         List<Position> wanted =
                 keys.isEmpty() && choice.topic().isPresent() && choice.group().isPresent()

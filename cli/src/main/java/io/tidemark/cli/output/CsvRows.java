@@ -36,6 +36,9 @@ final class CsvRows implements RowPrinter {
     private static Object value(@Nullable Object cell) {
         if (cell instanceof FreeText free) {
             return free.inCsv();
+        } else if (cell instanceof String name) {
+            // The name of a broker, topic or group may begin with a dash.
+            return new FreeText(name).inCsv();
         }
         return cell instanceof List<?> list
                 ? list.stream().map(String::valueOf).collect(Collectors.joining("; "))

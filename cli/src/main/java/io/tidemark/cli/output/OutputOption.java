@@ -11,7 +11,7 @@ public final class OutputOption {
             names = {"-o", "--output"},
             defaultValue = "table",
             paramLabel = "FORMAT",
-            description = "table, json or csv. Field names in json and csv are stable. Default: ${DEFAULT-VALUE}.")
+            description = "table, wide (a table with all columns), json or csv. Field names in json and csv are stable. Default: ${DEFAULT-VALUE}.")
     private OutputFormat format = OutputFormat.table;
 
     public OutputFormat format() {
@@ -20,12 +20,12 @@ public final class OutputOption {
 
     /** Returns whether the output is a table for human readers, which may come with extra messages. */
     public boolean forPeople() {
-        return format == OutputFormat.table;
+        return format == OutputFormat.table || format == OutputFormat.wide;
     }
 
     /** Creates a printer for these columns on standard output. */
     public RowPrinter rows(Terminal terminal, List<String> columns) throws IOException {
-        return format.rows(terminal.out(), columns);
+        return format.rows(terminal, columns);
     }
 
     /** Creates a printer for rows that have no end. JSON is printed as JSON Lines, because an array would never close. */

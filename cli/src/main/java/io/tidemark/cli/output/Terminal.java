@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
  *
  * @param out receives only the requested data, so that it can be piped
  * @param err receives all messages for the user
+ * @param outIsTerminal whether {@code out} is a terminal, which can show colour and be cleared
  * @param errIsTerminal whether {@code err} is a terminal, where a line can be overwritten
  * @param environment the process's environment variables
  * @param readerExited whether {@code out} is a pipe whose reader has exited
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 public record Terminal(
         PrintWriter out,
         PrintWriter err,
+        boolean outIsTerminal,
         boolean errIsTerminal,
         Map<String, String> environment,
         BooleanSupplier readerExited) {
@@ -25,9 +27,9 @@ public record Terminal(
         environment = Map.copyOf(environment);
     }
 
-    /** Creates a terminal whose output is not a pipe. */
+    /** Creates a terminal whose output is neither a terminal nor a pipe. */
     public Terminal(PrintWriter out, PrintWriter err, boolean errIsTerminal, Map<String, String> environment) {
-        this(out, err, errIsTerminal, environment, () -> false);
+        this(out, err, false, errIsTerminal, environment, () -> false);
     }
 
     /** Prints a message for the user to standard error. Escapes control and invisible characters, except line breaks. */
@@ -35,5 +37,16 @@ public record Terminal(
         err.println(line.lines()
                 .map(part -> new FreeText(part).toString())
                 .collect(Collectors.joining(System.lineSeparator(), "tidemark: ", "")));
+    }
+
+    /** Returns a status for standard output: in its colour on a terminal, unless the environment turns colour off. */
+    public String coloured(String status) {
+        boolean hasColour = outIsTerminal && environment.getOrDefault("NO_COLOR", "").isEmpty() && !"dumb".equals(environment.get("TERM"));
+        return hasColour ? StatusColour.apply(status) : status;
+    }
+
+    /** Prints indented sentences to standard output, in lines no wider than a table. Escapes what {@link #say} does. */
+    public void paragraph(int indent, String text) {
+        TableLayout.wrapped(new FreeText(text).toString(), TableLayout.WIDTH_MAX - indent).forEach(line -> out.println(" ".repeat(indent) + line));
     }
 }

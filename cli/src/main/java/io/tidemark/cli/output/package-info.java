@@ -1,4 +1,4 @@
-/** Prints tables, JSON, CSV and progress bars. Uses no other package of the command line. */
+/** Prints tables, JSON, CSV and progress bars. Uses {@code time}. */
 @NullMarked
 package io.tidemark.cli.output;
 

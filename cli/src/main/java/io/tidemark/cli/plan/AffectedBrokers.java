@@ -19,8 +19,7 @@ import java.util.stream.Collectors;
 public final class AffectedBrokers {
 
     /** The sentence that follows each promise about a broker, because some clients take minutes to follow it. */
-    private static final String CONSUMERS_FOLLOW = "Its running consumers follow later, unless they have stopped"
-            + " pulling; see docs/using/broker-plugin.md#clients.";
+    private static final String CONSUMERS_FOLLOW = "Any running consumers follow later, with their next pull.";
 
     private static final int NAMED_MAX = 10;
 

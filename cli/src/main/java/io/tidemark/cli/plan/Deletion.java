@@ -52,6 +52,9 @@ public final class Deletion {
         AffectedBrokers brokers = AffectedBrokers.read(client, plan);
         brokers.report(terminal, AffectedBrokers.Change.DELETE);
         UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
+        if (plan.isEmpty() && selection.group().isPresent()) {
+            GroupSuggestion.offer(client, terminal, selection.group().get());
+        }
         boolean onlyClaims = evenIfEmpty && plan.isEmpty();
         if (onlyClaims) {
             terminal.say("The group has no positions. The deletion removes its claims, if it has any.");

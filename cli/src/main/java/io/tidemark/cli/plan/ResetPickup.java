@@ -71,7 +71,7 @@ public final class ResetPickup {
                 .toList();
     }
 
-    /** Returns the positions that are still held, except those whose group is known to have no consumer online. */
+    /** Returns the positions that are still held, and have a consumer: a connected one, or one behind a proxy. */
     private static List<PositionLag> waiting(TidemarkClient client, List<String> groups, Set<PositionKey> keys)
             throws TidemarkException {
         List<PositionLag> waiting = new ArrayList<>();
@@ -79,14 +79,14 @@ public final class ResetPickup {
             client.lag().group(group).stream()
                     .flatMap(found -> found.positions().stream())
                     .filter(position -> position.held() && keys.contains(position.key()))
-                    .filter(position -> !position.consumers().equals(Optional.of(0L)))
+                    .filter(position -> position.consumers().map(online -> online > 0).orElse(position.clientAddress().isPresent()))
                     .forEach(waiting::add);
         }
         return waiting;
     }
 
     private static void report(Terminal terminal, List<PositionLag> waiting) {
-        terminal.say("Warning: after " + TIMEOUT.toSeconds() + " s, the change has not been picked up for "
+        terminal.say("The change is stored. After " + TIMEOUT.toSeconds() + " s, it has not been picked up yet for "
                 + ChangePlan.count(waiting.size(), "position") + " ("
                 + ChangePlan.names(waiting.stream().map(PositionLag::key).toList(), NAMED_MAX)
                 + "). Some clients take 30 s. One that has stopped pulling, such as an ordered consumer that retries a"

@@ -25,11 +25,11 @@ class WatchPrinterTest {
 
     private WatchPrinter printer(long limit, boolean readerExited) throws IOException {
         Terminal terminal = new Terminal(
-                new PrintWriter(out), new PrintWriter(new StringWriter()), false, Map.of(), () -> readerExited);
+                new PrintWriter(out), new PrintWriter(new StringWriter()), false, false, Map.of(), () -> readerExited);
         PositionChoice all = new PositionChoice(Optional.empty(), Optional.empty(), Optional.empty(), Set.of());
         return new WatchPrinter(
                 terminal,
-                OutputFormat.csv.rows(terminal.out(), WatchPrinter.COLUMNS),
+                OutputFormat.csv.rows(terminal, WatchPrinter.COLUMNS),
                 all,
                 limit,
                 () -> finished.complete(true));

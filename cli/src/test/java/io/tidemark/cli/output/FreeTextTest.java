@@ -53,7 +53,7 @@ class FreeTextTest {
     }
 
     private void print(OutputFormat format, Object cell) throws IOException {
-        try (RowPrinter rows = format.rows(out, List.of("reason"))) {
+        try (RowPrinter rows = format.rows(new Terminal(out, out, false, Map.of()), List.of("reason"))) {
             rows.row(cell);
         }
     }

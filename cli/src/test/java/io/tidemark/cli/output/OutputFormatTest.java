@@ -1,5 +1,6 @@
 package io.tidemark.cli.output;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -40,7 +41,7 @@ class OutputFormatTest {
                 long,,,
                 """);
         StringWriter out = new StringWriter();
-        try (RowPrinter rows = OutputFormat.csv.rows(new PrintWriter(out), List.of("name"))) {
+        try (RowPrinter rows = OutputFormat.csv.rows(terminal(out), List.of("name"))) {
             rows.row("%RETRY%a, \"b\"");
             rows.row("%RETRY%group-with-a-rather-long-name");
         }
@@ -53,11 +54,15 @@ class OutputFormatTest {
 
     private static String print(OutputFormat format) throws IOException {
         StringWriter out = new StringWriter();
-        try (RowPrinter rows = format.rows(new PrintWriter(out, true), List.of("name", "queueId", "held", "notes"))) {
+        try (RowPrinter rows = format.rows(terminal(out), List.of("name", "queueId", "held", "notes"))) {
             rows.row("a", 7, true, List.of("x", "y"));
             rows.row("", 1000L, false, List.of());
             rows.row("long", null, null, null);
         }
         return out.toString();
     }
+
+private static Terminal terminal(StringWriter out) {
+ return new Terminal(new PrintWriter(out, true), new PrintWriter(new StringWriter()), false, Map.of());
+}
 }

@@ -122,6 +122,7 @@ public final class FieldName {
     public static final String INFORMATIONAL = "informational";
 
     public static final String RETIRED_MILLIS = "retiredMillis";
+    public static final String RETIRED_BROKERS = "retiredBrokers";
     /** The cause and the remedy in a broker's notice. */
     public static final String TEXT = "text";
     /** The revision up to which a broker has applied the changes from its watch. */

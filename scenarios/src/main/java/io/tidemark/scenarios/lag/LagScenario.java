@@ -64,7 +64,8 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
                 new CausesScenario("lag-causes-" + Distribution.V4_9.version(), Distribution.V4_9, 8),
                 new ReadingScenario(
                         "lag-reading", Distribution.V5_5, Runtime.version().feature()),
-                new ReadingScenario("lag-reading-" + Distribution.V4_9.version(), Distribution.V4_9, 8));
+                new ReadingScenario("lag-reading-" + Distribution.V4_9.version(), Distribution.V4_9, 8),
+ new PilotScenario());
     }
 
     @Override

@@ -32,14 +32,20 @@ final class ReadingGroups {
     private final ScheduledExecutorService jobs = Executors.newSingleThreadScheduledExecutor();
     private final Future<?> reading;
 
-    /** @param second a broker that creates no groups */
-    ReadingGroups(GroupStage groups, Broker second) throws IOException, MQClientException {
+    /** Accessed only by the jobs' thread. */
+    private long pulled;
+
+    /**
+     * @param second a broker that creates no groups
+     * @param servesLitePulls whether the brokers know the request of this client's lite pull consumer
+     */
+    ReadingGroups(GroupStage groups, Broker second, boolean servesLitePulls) throws IOException, MQClientException {
         this.groups = groups;
         this.second = second;
         groups.stage().<AutoCloseable>own(jobs::shutdownNow);
         DefaultLitePullConsumer streaming = job("streaming");
         DefaultLitePullConsumer halted = job("halted");
-        reading = jobs.scheduleWithFixedDelay(() -> step(streaming, halted), 0, 1, TimeUnit.SECONDS);
+        reading = jobs.scheduleWithFixedDelay(() -> step(streaming, halted, servesLitePulls), 0, 1, TimeUnit.SECONDS);
 
         groups.create("tags", 4, 0, 0);
         groups.consumer("tags", "A").start();
@@ -78,10 +84,14 @@ final class ReadingGroups {
         return consumer;
     }
 
-    private void step(DefaultLitePullConsumer streaming, DefaultLitePullConsumer halted) {
+    private void step(DefaultLitePullConsumer streaming, DefaultLitePullConsumer halted, boolean servesLitePulls) {
         try {
             GroupStage.send(groups.broker(), "streaming", 0, "", 1);
             GroupStage.send(groups.broker(), "halted", 0, "", 1);
+            if (!servesLitePulls) {
+                // The request that a lite pull consumer of 4.9 sends.
+                pulled += groups.broker().admin().pull("streaming", "streaming", 0, pulled, 32, false).size();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -47,7 +47,7 @@ record ReadingScenario(String name, Distribution release, int javaMajor) impleme
         if (isTiered) {
             fillFirstFile(second);
         }
-        ReadingGroups reading = new ReadingGroups(groups, second);
+        ReadingGroups reading = new ReadingGroups(groups, second, release != Distribution.V4_9);
         new MovedGroups(groups).check();
         reading.check();
         if (isTiered) {

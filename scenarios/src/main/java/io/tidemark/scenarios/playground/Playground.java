@@ -76,33 +76,36 @@ public record Playground(Duration lifetime, PrintWriter out) implements Scenario
 
                 The playground is running. Open http://%1$s/
 
-                Within a minute, the page shows that %2$s is healthy, %3$s is slow, %4$s is stuck on a
-                message, %5$s is stopped, and %6$s sends everything to its dead-letter queue.
+                The overview shows whether the broker is protected, and what is at stake. Within a minute, %2$s is
+                healthy, %3$s is slow, %4$s is stuck on a message, %5$s is stopped, and %6$s sends
+                everything to its dead-letter queue.
 
                 In another terminal, get the commands tidemark and mqadmin. The page's commands then work there too.
 
                    $ %7$s
 
-                1. Find the stuck queue and its consumer, and compare with RocketMQ's own view.
+                1. See what Tidemark gains here. The page has the same report.
+                   $ tidemark brokers report
+                2. Find the stuck queue and its consumer, and compare with RocketMQ's own view.
                    $ tidemark groups describe %4$s
                    $ mqadmin consumerProgress -g %4$s
-                2. Skip its message. Without --execute, a command only shows its plan.
+                3. Skip its message. Without --execute, a command only shows its plan.
                    $ tidemark offsets reset --group %4$s --topic %8$s --queue %9$d --shift 1 --reason 'poison message' --execute
-                3. Skip a whole backlog by mistake, and see who changed what. The reset prints its undo command; run that too.
+                4. Skip a whole backlog by mistake, and see who changed what. The reset prints its undo command; run that too.
                    $ tidemark offsets reset --group %5$s --topic %8$s --to-latest --execute
                    $ tidemark offsets history --since 1h
-                4. Check that a failover would be protected, and kill the master. The playground restarts it after %12$d s.
+                5. Check that a failover would be protected, and kill the master. The playground restarts it after %12$d s.
                    $ tidemark brokers check --wait 1m
                    $ kill -9 $(cat master.pid)
-                5. Once this terminal names the new master, see the repeats avoided. The protection returns with the slave.
-                   $ tidemark brokers history %15$s
+                6. Once this terminal names the new master, see the repeats avoided. The protection returns with the slave.
+                   $ tidemark brokers report
                    $ tidemark brokers check --wait 2m
-                6. Kill Tidemark's leader, %10$s. Messages keep flowing, and another node leads.
+                7. Kill Tidemark's leader, %10$s. Messages keep flowing, and another node leads.
                    $ kill -9 %11$d
                    $ tidemark cluster status
-                7. Pause both brokers. After 20 s their groups are unknown, not healthy.
+                8. Pause both brokers. After 20 s their groups are unknown, not healthy.
                    $ kill -STOP $(cat master.pid slave.pid)
-                8. Resume them.
+                9. Resume them.
                    $ kill -CONT $(cat master.pid slave.pid)
 
                 Everything ends on Ctrl-C, or after %13$d min. The logs are in %14$s
@@ -120,7 +123,6 @@ public record Playground(Duration lifetime, PrintWriter out) implements Scenario
                         leader.pid(),
                         SupervisedPair.RESTART_DELAY.toSeconds(),
                         lifetime.toMinutes(),
-                        stage.directory(),
-                        SupervisedPair.NAME);
+                        stage.directory());
     }
 }

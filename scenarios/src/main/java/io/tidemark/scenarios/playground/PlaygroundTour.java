@@ -94,14 +94,25 @@ public final class PlaygroundTour implements Scenario {
     private record Visit(Stage stage, Browser browser, JavaProcess playground) {
 
         void tryEverything() throws IOException, InterruptedException {
+            readReport();
             inspectGroups();
             resetGroups();
             failOver();
             breakServers();
         }
 
+        private void readReport() throws InterruptedException {
+            stage.report().check("1: the overview and the report show the broker and what is at stake", () -> {
+                show("");
+                browser.awaitText("#overview .figures", "Brokers protected\n1 of 1");
+                requireContains(runStep(1), "Covered: 1 of 1 broker");
+                show("#view=report");
+                browser.awaitText("#report-conclusion", "1 of 1 broker is protected");
+            });
+        }
+
         private void inspectGroups() throws IOException, InterruptedException {
-            show("");
+            show("#view=groups");
             Map<String, String> statuses =
                     Map.of(Shop.HEALTHY, "OK", Shop.SLOW, "LAGGING", Shop.STUCK, "STALLED", Shop.STOPPED, "STOPPED");
             stage.report().check("the page shows " + statuses + ", and dead letters", () -> {
@@ -109,8 +120,8 @@ public final class PlaygroundTour implements Scenario {
                 awaitRow(Shop.FAILING, "dead");
             });
             saveScreenshots("groups");
-            stage.report().check("1: the command line and the page name the stuck queue's consumer", () -> {
-                String output = runStep(1);
+            stage.report().check("2: the command line and the page name the stuck queue's consumer", () -> {
+                String output = runStep(2);
                 requireContains(output, "@" + Shop.STUCK + "-1");
                 requireContains(output, "Diff Total");
                 pasteSuggestions(output);
@@ -128,13 +139,13 @@ public final class PlaygroundTour implements Scenario {
         }
 
         private void resetGroups() throws InterruptedException {
-            stage.report().check("2: the stuck group moves on", () -> {
-                pasteSuggestions(runStep(2));
-                show("");
+            stage.report().check("3: the stuck group moves on", () -> {
+                pasteSuggestions(runStep(3));
+                show("#view=groups");
                 awaitStatus(Shop.STUCK, "OK");
             });
-            stage.report().check("3: the history has both resets, and the undo brings the backlog back", () -> {
-                String output = runStep(3);
+            stage.report().check("4: the history has both resets, and the undo brings the backlog back", () -> {
+                String output = runStep(4);
                 requireContains(output, "poison message");
                 String undo = find("To undo: (.*)", output);
                 requireContains(shell(undo), "--execute");
@@ -144,24 +155,27 @@ public final class PlaygroundTour implements Scenario {
         }
 
         private void failOver() throws IOException, InterruptedException {
-            stage.report().check("4: the broker is protected, and its slave takes over", () -> {
-                find("\\b(PROTECTED)", runStep(4));
+            stage.report().check("5: the broker is protected, and its slave takes over", () -> {
+                find("\\b(PROTECTED)", runStep(5));
                 playground.await("the playground names the new master", () -> guide().contains("The new master is"));
             });
-            stage.report().check("5: the history has the promotion, and the protection returns", () -> {
-                String output = runStep(5);
-                requireContains(output, "outcome=protected");
+            stage.report().check("6: the history has the promotion, and the protection returns", () -> {
+                String output = runStep(6);
+                find("(failed over from)", output);
                 requireContains(guide(), "Restarting " + SupervisedPair.NAME);
                 awaitStatus(Shop.HEALTHY, "OK");
                 show("#view=brokers");
                 browser.awaitText("#brokers", "1 of 1 protected");
             });
             saveScreenshots("brokers");
+            show("");
+            browser.awaitText("#overview-changes", "failed over from");
+            saveScreenshots("overview");
         }
 
         private void breakServers() throws IOException, InterruptedException {
-            stage.report().check("6: another node leads", () -> {
-                runStep(6);
+            stage.report().check("7: another node leads", () -> {
+                runStep(7);
                 Awaitility.await("a new leader")
                         .atMost(ClusterNode.PATIENCE)
                         .until(() -> shell("tidemark cluster status || true"), out -> out.contains("LEADER"));
@@ -169,18 +183,18 @@ public final class PlaygroundTour implements Scenario {
                 browser.awaitText("#cluster", "n1");
             });
             saveScreenshots("cluster");
-            stage.report().check("7: the groups of the paused brokers are unknown", () -> {
-                runStep(7);
-                show("");
+            stage.report().check("8: the groups of the paused brokers are unknown", () -> {
+                runStep(8);
+                show("#view=groups");
                 awaitRow(Shop.HEALTHY, "unknown");
             });
             saveScreenshots("unknown");
-            stage.report().check("8: the brokers resume", () -> {
-                runStep(8);
+            stage.report().check("9: the brokers resume", () -> {
+                runStep(9);
                 shell("tidemark brokers check --wait 80s");
                 awaitStatus(Shop.HEALTHY, "OK");
             });
-            runStep(7); // Ctrl-C must also end a paused process.
+            runStep(8); // Ctrl-C must also end a paused process.
         }
 
         private String guide() {

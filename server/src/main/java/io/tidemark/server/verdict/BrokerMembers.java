@@ -1,5 +1,6 @@
 package io.tidemark.server.verdict;
 
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.core.offset.Claim;
@@ -59,6 +60,7 @@ public final class BrokerMembers {
     // Guarded by this.
     private final Map<String, Roster> rosters = new HashMap<>();
     private final Map<String, Takeovers> takeovers = new HashMap<>();
+    private final Neighbourhood neighbourhood = new Neighbourhood();
     private long expiredAtMillis;
 
     /** Invariant: the sum over {@link #rosters}. */
@@ -100,7 +102,7 @@ public final class BrokerMembers {
         return kept;
     }
 
-    /** Stops expecting a broker's stopped and vanished members. */
+    /** Stops expecting a broker's stopped and vanished members, or a plug-in on a broker that has none. */
     public void retire(String broker) {
         retireHere(broker);
         relay(RETIREMENTS, broker, new byte[0]);
@@ -120,6 +122,11 @@ public final class BrokerMembers {
         return roster == null ? -1 : roster.retiredMillis(monotonicMillis.getAsLong());
     }
 
+    /** Returns the retired brokers that a report names without knowing that. */
+    public synchronized List<String> newlyRetired(MemberReport report) {
+        return neighbourhood.newlyRetired(report);
+    }
+
     /** Returns the totals of every broker that has a claim, by the name that clients see. */
     public synchronized Map<String, Takeovers> takeovers() {
         Map<String, Takeovers> totals = new HashMap<>();
@@ -129,7 +136,7 @@ public final class BrokerMembers {
         return totals;
     }
 
-    /** Returns the verdicts of the brokers that have a claim or a reporting member, sorted by name. */
+    /** Returns the verdicts of the brokers that have a claim or a reporting member, or are not covered, sorted by name. */
     public List<BrokerVerdict> verdicts() {
         return checks().stream().map(BrokerCheck::verdict).toList();
     }
@@ -143,12 +150,13 @@ public final class BrokerMembers {
                     new Verdicts.Claim(state.token(), state.owner(), state.attached(), state.observing()));
         }
         Set<String> brokers = new HashSet<>(claimed.keySet());
+        List<BrokerCheck> notCovered;
         synchronized (this) {
             expire();
             brokers.addAll(rosters.keySet());
+            notCovered = neighbourhood.notCovered(brokers.stream().map(names::told).collect(Collectors.toSet()), expiredAtMillis);
         }
-        return brokers.stream()
-                .map(broker -> check(broker, claimed.get(broker)))
+        return Stream.concat(brokers.stream().map(broker -> check(broker, claimed.get(broker))), notCovered.stream())
                 .sorted(Comparator.comparing(check -> check.verdict().broker()))
                 .toList();
     }
@@ -172,6 +180,7 @@ public final class BrokerMembers {
         bytes += roster.bytes() - before;
         if (kept) {
             rosters.put(broker, roster);
+            neighbourhood.add(report, nowMillis);
         }
         return kept;
     }
@@ -181,6 +190,8 @@ public final class BrokerMembers {
         if (roster != null) {
             roster.retire(monotonicMillis.getAsLong());
             expire();
+        } else if (claims.get().stream().noneMatch(claim -> claim.broker().equals(broker))) {
+            neighbourhood.retire(names.told(broker));
         }
     }
 
@@ -196,6 +207,7 @@ public final class BrokerMembers {
         rosters.entrySet()
                 .removeIf(entry ->
                         !claimed.contains(entry.getKey()) && !entry.getValue().hasLiveMember(expiredAtMillis));
+        neighbourhood.expire(expiredAtMillis);
         takeovers.keySet().removeIf(broker -> !claimed.contains(broker) && !rosters.containsKey(broker));
         bytes = rosters.values().stream().mapToLong(Roster::bytes).sum();
     }

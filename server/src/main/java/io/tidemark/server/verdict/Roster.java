@@ -1,5 +1,7 @@
 package io.tidemark.server.verdict;
 
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.Coverage;
 import io.tidemark.core.protocol.verdict.MemberReport;
@@ -22,6 +24,8 @@ final class Roster {
 
     /** By address, in the order of their first reports. */
     private final Map<String, Seat> seats = new LinkedHashMap<>();
+
+    private final Stakes stakes = new Stakes();
 
     /** Since when reports have arrived without a gap. */
     private long listeningSinceMillis;
@@ -86,6 +90,7 @@ final class Roster {
         seat.report = report;
         seat.receivedMillis = nowMillis;
         seat.bytes = bytes;
+        stakes.add(report, nowMillis);
         return true;
     }
 
@@ -133,8 +138,12 @@ final class Roster {
                         nowMillis - seat.receivedMillis))
                 .toList();
         long settleMillis = seats.size() == 1 ? ALONE_SETTLE_MILLIS : Verdicts.FRESH_MILLIS;
+        boolean settled = nowMillis - listeningSinceMillis >= settleMillis;
+        BrokerVerdict verdict = Verdicts.of(broker, claim, reports, settled);
         return new BrokerCheck(
-                Verdicts.of(broker, claim, reports, nowMillis - listeningSinceMillis >= settleMillis),
-                Coverage.of(reports));
+                verdict,
+                Coverage.of(reports),
+                verdict.verdict() == Verdict.PROTECTED || (settled && Verdicts.onlyObserves(verdict, reports)),
+                stakes.summary(nowMillis));
     }
 }

@@ -10,24 +10,15 @@ import java.util.regex.Pattern;
  *
  * @param sentence the text for operators
  * @param facts the event, both addresses, the avoided repeats and the outcome, as {@code key=value}
- * @param outcome one of {@link #OUTCOMES}
- * @param avoided the number of messages that were not repeated; 0 for an observer, which only estimates it
  */
-public record Takeover(String sentence, String facts, String outcome, long avoided) {
+public record Takeover(String sentence, String facts) {
     public static final List<String> OUTCOMES = List.of("protected", "kept", "stale", "late", "observed");
 
-    private static final Pattern FACTS =
-            Pattern.compile(" \\((event=\\S+ from=\\S* to=\\S+ avoided=(-?[0-9]{1,15}) outcome=("
-                    + String.join("|", OUTCOMES) + "))[ )]");
+    private static final Pattern FACTS = Pattern.compile(" \\((event=\\S+ from=\\S* to=\\S+ avoided=\\S+ outcome=[a-z-]+)[ )]");
 
     /** Parses a note's text. Returns empty for any other note. */
     public static Optional<Takeover> parse(String text) {
         Matcher facts = FACTS.matcher(text);
-        if (!facts.find()) {
-            return Optional.empty();
-        }
-        String outcome = facts.group(3);
-        long avoided = outcome.equals("observed") ? 0 : Math.max(0, Long.parseLong(facts.group(2)));
-        return Optional.of(new Takeover(text.substring(0, facts.start()), facts.group(1), outcome, avoided));
+        return facts.find() ? Optional.of(new Takeover(text.substring(0, facts.start()), facts.group(1))) : Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.server.verdict;
 
+import io.tidemark.core.protocol.verdict.FailoverNote;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,14 +17,12 @@ import java.util.regex.Pattern;
 public record Takeovers(Map<String, Long> byOutcome, long avoided, long skipsAvoided) {
     static final Takeovers NONE = new Takeovers(Map.of(), 0, 0);
 
-    private static final Pattern SURVIVORS = Pattern.compile(" \\(master=\\S+ skips=([0-9]{1,15}) mode=full[ )]");
-
     /** Returns what a note adds to the totals, or empty if it is about neither a takeover nor its surviving consumers. */
     static Optional<Takeovers> in(String note) {
-        Matcher survivors = SURVIVORS.matcher(note);
-        return survivors.find()
-                ? Optional.of(new Takeovers(Map.of(), 0, Long.parseLong(survivors.group(1))))
-                : Takeover.parse(note).map(one -> new Takeovers(Map.of(one.outcome(), 1L), one.avoided(), 0));
+        return FailoverNote.parse(note)
+                .filter(one -> Takeover.OUTCOMES.contains(one.outcome()) && !(one.event().isEmpty() && one.isObserved()))
+                .map(one -> new Takeovers(
+                        one.event().isEmpty() ? Map.of() : Map.of(one.outcome(), 1L), one.isObserved() ? 0 : one.repeats(), one.skips()));
     }
 
     Takeovers plus(Takeovers more) {

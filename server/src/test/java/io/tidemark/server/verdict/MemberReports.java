@@ -1,5 +1,6 @@
 package io.tidemark.server.verdict;
 
+import java.util.Map;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
@@ -35,6 +36,6 @@ public final class MemberReports {
                 List.of(peers),
                 token == 0
                         ? List.of()
-                        : List.of(new Uncovered("broadcasting", "", "", List.of(), List.of("caches"), 1, -1)));
+                        : List.of(new Uncovered("broadcasting", "", "", List.of(), List.of("caches"), 1, -1)), Map.of(), Map.of());
     }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.broker.sync.forecast;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.tidemark.broker.sync.decision.Comparison;
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Difference;
@@ -25,7 +27,7 @@ public final class Rehearsal {
     private String details = "";
     private long behindMillis = Forecast.NO_FIGURE;
     private boolean hasCompared;
-    private long repeatsWithout;
+    private final Map<String, Long> repeatsByGroup = new HashMap<>();
     private long repeatsWith;
 
     /** The table that the broker would start from. */
@@ -82,7 +84,7 @@ public final class Rehearsal {
                         : Decision.of(comparison.facts(row.key(), row.queueId(i), own, row.offset(i), false)).difference
                                 == Difference.DOUBT;
                 long repeats = Repeats.between(log, row.key(), row.queueId(i), own, row.offset(i));
-                repeatsWithout += repeats;
+                countWithout(row, repeats);
                 if (!isStorable) {
                     repeatsWith += repeats;
                 } else if (isDeclined && (own != null || repeats > 0)) {
@@ -101,8 +103,14 @@ public final class Rehearsal {
             long repeats = Math.min(
                     Repeats.between(log, later.key(), queueId, table.get(later.key(), queueId), end),
                     Repeats.between(log, later.key(), queueId, Rows.offset(compared, queueId), end));
-            repeatsWithout += repeats;
+            countWithout(later, repeats);
             repeatsWith += repeats;
+        }
+    }
+
+    private void countWithout(Row row, long repeats) {
+        if (repeats > 0) {
+            repeatsByGroup.merge(RowNames.group(row.key()), repeats, Long::sum);
         }
     }
 
@@ -115,8 +123,8 @@ public final class Rehearsal {
                 role.label(),
                 token,
                 behindMillis,
-                hasCompared ? repeatsWithout : Forecast.NO_FIGURE,
+                hasCompared ? repeatsByGroup.values().stream().mapToLong(Long::longValue).sum() : Forecast.NO_FIGURE,
                 hasCompared ? repeatsWith : Forecast.NO_FIGURE,
-                skippedGroups);
+                skippedGroups, repeatsByGroup);
     }
 }

@@ -13,7 +13,7 @@ public enum Risk {
     NO_LINEAGE(
             Forecast.Outcome.UNKNOWN,
             "No master with a current plug-in has written all of its offsets to Tidemark",
-            "Install the current jar on the master, and check the format level with: tidemark cluster status"),
+            "Install the current jar on the master, and check the format level with: tidemark cluster upgrade"),
     EMPTY_LOG(
             Forecast.Outcome.UNKNOWN,
             "The broker has messages, but Tidemark's offsets refer to an empty log",
@@ -24,7 +24,7 @@ public enum Risk {
     UNREACHABLE(
             "The plug-in's requests to Tidemark fail", "Check tidemarkServers, the broker's account and the network."),
     OBSERVING(
-            "The plug-in only observes, so the broker would use its own offsets",
+            "The plug-in only observes, so the broker would use its own offsets. The full mode would protect it",
             "Set tidemarkMode=full, and restart the broker."),
     FENCED(
             "The broker acts as master, but does not hold the claim",

@@ -1,22 +1,34 @@
 package io.tidemark.core.protocol.verdict;
 
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 
 /**
- * A broker's verdict with its exceptions. In JSON, {@code uncovered} is one more field of the verdict.
+ * A broker's verdict with its exceptions and its figures over time. In JSON, these are further fields of the verdict.
  *
  * @param uncovered what the verdict and its repeats do not cover on this broker; empty if they cover everything
+ * @param wouldBeProtected whether the broker is protected, or would be if its observing members ran in full mode
+ * @param stake null if no member has reported a figure, or the node is too old
  */
-public record BrokerCheck(@JsonUnwrapped BrokerVerdict verdict, List<Uncovered> uncovered) {
+public record BrokerCheck(@JsonUnwrapped BrokerVerdict verdict, List<Uncovered> uncovered, boolean wouldBeProtected, @Nullable Stake stake) {
+
+    /** The kind of verdict of a broker that a name server knows, and that has no plug-in. */
+    public static final String NOT_COVERED = "not-covered";
+
     public BrokerCheck {
         uncovered = List.copyOf(uncovered);
+    }
+
+    /** Creates a check with only what older nodes send. */
+    public BrokerCheck(BrokerVerdict verdict, List<Uncovered> uncovered) {
+        this(verdict, uncovered, verdict.verdict() == Verdict.PROTECTED, null);
     }
 
     /** Returns a copy for an account that may not learn the names of groups. */
     public BrokerCheck withoutGroups() {
         return new BrokerCheck(
                 verdict.withoutGroups(),
-                uncovered.stream().map(Uncovered::withoutGroups).toList());
+                uncovered.stream().map(Uncovered::withoutGroups).toList(), wouldBeProtected, stake == null ? null : stake.withoutGroups());
     }
 }

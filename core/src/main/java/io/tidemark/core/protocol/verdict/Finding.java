@@ -31,6 +31,14 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
                 sentence(forecast.remedy()));
     }
 
+    static Finding notCovered(String broker) {
+        return new Finding(
+                Verdict.UNPROTECTED,
+                BrokerCheck.NOT_COVERED,
+                "The name server knows this broker, but none of its members reports to Tidemark.",
+                CHECK_PLUGIN + " To leave it out on purpose, run 'tidemark brokers retire " + broker + "'.");
+    }
+
     static Finding noReports(String master) {
         return unknown(
                 "no-reports",

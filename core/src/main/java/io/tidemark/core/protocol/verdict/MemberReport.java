@@ -1,5 +1,7 @@
 package io.tidemark.core.protocol.verdict;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.tidemark.core.protocol.BodyReader;
 import io.tidemark.core.protocol.BodyWriter;
 import io.tidemark.core.protocol.InvalidFieldException;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param link a slave's end of its replication connection, or "" if it has none
  * @param peers the other ends of the member's replication connections, including those that it has lost
  * @param uncovered the exceptions to the forecast, without members; null if the jar or a relaying node is of 0.4.0
+ * @param topGroups the highest shares of the forecast's {@code repeatsWithout}, by group
+ * @param neighbours some other brokers of the member's RocketMQ cluster, each with whether an operator has retired it
  */
 public record MemberReport(
         String address,
@@ -32,13 +36,16 @@ public record MemberReport(
         Forecast forecast,
         String link,
         List<Peer> peers,
-        @Nullable List<Uncovered> uncovered) {
+        @Nullable List<Uncovered> uncovered,
+        Map<String, Long> topGroups,
+        Map<String, Boolean> neighbours) {
     public static final int BYTES_MAX = 16 << 10;
 
     private static final int VERSION = 1;
     private static final int NAME_LENGTH_MAX = 255;
     private static final int SENTENCE_LENGTH_MAX = 1_000;
     private static final int ELEMENTS_MAX = 16;
+    private static final int NEIGHBOURS_MAX = 512;
 
     /** In the order of their codes. */
     private static final List<Verdict> OUTCOMES = List.of(Verdict.PROTECTED, Verdict.UNPROTECTED, Verdict.UNKNOWN);
@@ -49,6 +56,8 @@ public record MemberReport(
     public MemberReport {
         peers = List.copyOf(peers);
         uncovered = uncovered == null ? null : List.copyOf(uncovered);
+        topGroups = Map.copyOf(topGroups);
+        neighbours = Map.copyOf(neighbours);
     }
 
     /** Creates a report as the 0.4.0 jar sends it. */
@@ -63,7 +72,7 @@ public record MemberReport(
             Forecast forecast,
             String link,
             List<Peer> peers) {
-        this(address, session, sequence, stopping, mode, pluginVersion, rocketMqVersion, forecast, link, peers, null);
+        this(address, session, sequence, stopping, mode, pluginVersion, rocketMqVersion, forecast, link, peers, null, Map.of(), Map.of());
     }
 
     /**
@@ -117,7 +126,7 @@ public record MemberReport(
                 forecast,
                 link,
                 rest,
-                uncovered);
+                uncovered, topGroups, neighbours);
     }
 
     public byte[] encode() {
@@ -147,6 +156,18 @@ public record MemberReport(
         if (uncovered != null) {
             out.varint(uncovered.size() + 1);
             uncovered.forEach(each -> write(out, each));
+        }
+        if (uncovered != null && !(topGroups.isEmpty() && neighbours.isEmpty())) {
+            out.varint(topGroups.size());
+            topGroups.forEach((group, repeats) -> {
+                out.text(group);
+                out.varint(repeats);
+            });
+            out.varint(neighbours.size());
+            neighbours.forEach((broker, isRetired) -> {
+                out.text(broker);
+                out.uint8(isRetired ? 1 : 0);
+            });
         }
         return out.toBytes();
     }
@@ -181,7 +202,17 @@ public record MemberReport(
                 readForecast(in),
                 name(in, "link"),
                 list(in, "peers", () -> new Peer(name(in, "peer"), in.flags(1) != 0, number(in, "sinceMillis"))),
-                in.position() == bytes.length ? null : readUncovered(in));
+                in.position() == bytes.length ? null : readUncovered(in),
+                in.position() == bytes.length ? Map.of() : byName(in, "topGroups", ELEMENTS_MAX, () -> number(in, "repeats")),
+                in.position() == bytes.length ? Map.of() : byName(in, "neighbours", NEIGHBOURS_MAX, () -> in.flags(1) != 0));
+    }
+
+    private static <V> Map<String, V> byName(BodyReader in, String what, int max, Supplier<V> value) {
+        Map<String, V> values = new HashMap<>();
+        for (int left = in.index(what, max + 1); left > 0; left--) {
+            values.put(name(in, what), value.get());
+        }
+        return values;
     }
 
     private static @Nullable List<Uncovered> readUncovered(BodyReader in) {

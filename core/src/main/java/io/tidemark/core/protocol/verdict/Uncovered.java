@@ -26,6 +26,11 @@ public record Uncovered(
     /** The kind of the pull consumers that commit on a timer. */
     public static final String LATE_COMMITS = "late-commits";
 
+    /** Whether this is a risk in the plug-in's settings, and not progress that the repeats leave out. */
+    public boolean concernsSettings() {
+        return kind.equals("misspelt-setting") || kind.equals("one-server");
+    }
+
     public Uncovered {
         Stream.of(kind, description, remedy).forEach(Objects::requireNonNull);
         members = List.copyOf(members);

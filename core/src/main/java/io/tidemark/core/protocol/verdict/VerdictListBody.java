@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The JSON body of a successful response to {@code CHECK_BROKERS}. Decoders skip unknown members.
  *
- * @param brokers the brokers that have a claim or a reporting member, sorted by name
+ * @param brokers the brokers that have a claim or a reporting member, or are not covered, sorted by name
  */
 public record VerdictListBody(List<BrokerCheck> brokers) {
     private static final String MISTAKEN = "not a list of verdicts";
@@ -26,13 +26,13 @@ public record VerdictListBody(List<BrokerCheck> brokers) {
     record AddedFields(List<Added> brokers) {}
 
     /** @param uncovered null from a node of 0.4.0 */
-    record Added(@Nullable List<Uncovered> uncovered) {
+    record Added(@Nullable List<Uncovered> uncovered, boolean wouldBeProtected, @Nullable Stake stake) {
         Added {
             uncovered = uncovered == null ? null : List.copyOf(uncovered);
         }
 
         BrokerCheck to(BrokerVerdict verdict) {
-            return new BrokerCheck(verdict, uncovered == null ? List.of(Coverage.OLD_NODE) : uncovered);
+            return uncovered == null ? new BrokerCheck(verdict, List.of(Coverage.OLD_NODE)) : new BrokerCheck(verdict, uncovered, wouldBeProtected, stake);
         }
     }
 

@@ -20,6 +20,8 @@ public final class Verdicts {
     /** The age at which a report expires. Members report every 3 s. */
     public static final long FRESH_MILLIS = 10_000;
 
+    private static final String OBSERVING = "observing";
+
     private final String broker;
     private final List<Member> members = new ArrayList<>();
 
@@ -63,6 +65,24 @@ public final class Verdicts {
      */
     public static BrokerVerdict of(String broker, @Nullable Claim claim, List<Heard> reports, boolean settled) {
         return new Verdicts(broker, reports).combine(claim, settled);
+    }
+
+    /**
+     * Returns the verdict of a broker that only the name server knows.
+     *
+     * @param inPilot whether the members that name it only observe, so that it is no cause for an alert
+     */
+    public static BrokerVerdict notCovered(String broker, boolean inPilot) {
+        Finding finding = Finding.notCovered(broker);
+        return new BrokerVerdict(
+                broker, finding.verdict(), finding.kind(), finding.cause(), finding.remedy(), "failover", inPilot, -1, -1, List.of(), List.of());
+    }
+
+    /** Whether only the observe mode stands between a verdict and {@code PROTECTED}. */
+    public static boolean onlyObserves(BrokerVerdict verdict, List<Heard> reports) {
+        // The 0.4.0 jar gives this cause whatever else is wrong, and sends no exceptions.
+        return verdict.kind().equals(OBSERVING)
+                && reports.stream().allMatch(heard -> heard.report().uncovered() != null);
     }
 
     private BrokerVerdict combine(@Nullable Claim claim, boolean settled) {
@@ -158,8 +178,10 @@ public final class Verdicts {
         if (members.size() == 1) {
             successors.add(master.report().forecast());
         }
-        return first(Verdict.UNPROTECTED)
-                .or(() -> first(Verdict.UNKNOWN))
+        // An observer's operator knows that it observes, and needs to learn what else is wrong.
+        return first(member -> member.verdict() == Verdict.UNPROTECTED && !member.kind().equals(OBSERVING))
+                .or(() -> first(member -> member.verdict() == Verdict.UNKNOWN))
+                .or(() -> first(member -> member.verdict() == Verdict.UNPROTECTED))
                 .orElse(members.size() == 1 ? Finding.RESTART : Finding.FAILOVER);
     }
 
@@ -222,17 +244,17 @@ public final class Verdicts {
         if (forecast.role().equals("slave") && (report.link().isEmpty() || has(lost, report.link()))) {
             return Finding.disconnected(report.address());
         }
-        if (forecast.outcome() != Verdict.PROTECTED) {
+        if (forecast.outcome() != Verdict.PROTECTED && !forecast.kind().equals(OBSERVING)) {
             return Finding.of(report);
         }
         return forecast.isOfMaster() ? Finding.withoutClaim(report.address()) : Finding.connecting(report.address());
     }
 
-    private Optional<Finding> first(Verdict verdict) {
+    private Optional<Finding> first(Predicate<Member> wanted) {
         return members.stream()
-                .filter(member -> member.verdict() == verdict)
+                .filter(wanted)
                 .findFirst()
-                .map(member -> new Finding(verdict, member.kind(), member.cause(), member.remedy()));
+                .map(member -> new Finding(member.verdict(), member.kind(), member.cause(), member.remedy()));
     }
 
     private void addLeft(Heard heard) {

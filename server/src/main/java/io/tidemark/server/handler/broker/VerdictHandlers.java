@@ -52,11 +52,12 @@ public final class VerdictHandlers {
             if (members.report(broker, report)) {
                 exchange.succeed(ExtFields.builder()
                         .add(FieldName.RETIRED_MILLIS, members.retiredMillis(broker))
+.addUnlessEmpty(FieldName.RETIRED_BROKERS, String.join(",", members.newlyRetired(report)))
                         .build());
             } else {
                 exchange.fail(
                         ErrorKind.NO_SPACE,
-                        "this broker or cluster has too many members; run 'tidemark brokers retire' for those that are gone");
+                        "this broker or cluster has too many members; run 'tidemark brokers retire' if some are gone, and otherwise divide the brokers between two clusters");
             }
         }));
     }

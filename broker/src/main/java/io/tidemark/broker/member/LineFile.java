@@ -1,0 +1,52 @@
+package io.tidemark.broker.member;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** A small file of distinct lines that the verdict remembers across restarts. A failure costs only that memory. */
+final class LineFile {
+    private final Path file;
+    private final String consequence;
+    private final Consumer<String> warnings;
+
+    /** @param consequence what happens without the file's content, for the warnings */
+    LineFile(Path file, String consequence, Consumer<String> warnings) {
+        this.file = file;
+        this.consequence = consequence;
+        this.warnings = warnings;
+    }
+
+    /** Returns the first lines, or none if the file does not exist. */
+    List<String> read(int linesMax) {
+        try {
+            return Files.exists(file)
+                    ? Files.readAllLines(file, UTF_8).stream()
+                            .map(String::trim)
+                            .filter(line -> !line.isEmpty())
+                            .distinct()
+                            .limit(linesMax)
+                            .collect(Collectors.toList())
+                    : Collections.emptyList();
+        } catch (IOException e) {
+            warnings.accept("cannot read " + file + ", so " + consequence + ": " + e);
+            return Collections.emptyList();
+        }
+    }
+
+    void write(Collection<String> lines) {
+        try {
+            Path written = Files.write(file.resolveSibling(file.getFileName() + ".tmp"), lines, UTF_8);
+            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            warnings.accept("cannot write " + file + ", so after a restart " + consequence + ": " + e);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.tidemark.cli.plan;
+
+import io.tidemark.client.GroupSummary;
+import java.util.List;
+import io.tidemark.core.spelling.NearestName;
+import io.tidemark.client.NoPermissionException;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+/** Suggests the group that a mistyped name probably means. */
+public final class GroupSuggestion {
+    private GroupSuggestion() {}
+
+    /** Prints a suggestion if there is no such group, but one with a similar name that the account may list. */
+    public static void offer(TidemarkClient client, Terminal terminal, String name) throws TidemarkException {
+        List<String> groups;
+        try {
+            groups = client.listGroups().stream().map(GroupSummary::group).toList();
+        } catch (NoPermissionException mayNotList) {
+            return;
+        }
+        if (!groups.contains(name)) {
+            NearestName.likely(name, groups).ifPresent(meant -> terminal.say("Did you mean the group " + meant + "?"));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.tidemark.cli;
+
+import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.io.PrintWriter;
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.protocol.verdict.Stake;
+import java.io.StringWriter;
+import io.tidemark.cli.output.Terminal;
+import org.junit.jupiter.api.Test;
+import io.tidemark.core.protocol.verdict.Verdict;
+import io.tidemark.core.protocol.verdict.VerdictListBody;
+import io.tidemark.core.protocol.verdict.Verdicts;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.tidemark.core.protocol.verdict.Uncovered;
+import org.junit.jupiter.api.AutoClose;
+
+/** The commands of a pilot in which broker-a observes, and a broker whose name begins with a dash has no plug-in. */
+class PilotCommandsTest {
+    private static final BrokerVerdict.Member MASTER = new BrokerVerdict.Member(
+            "m:1", "master", "reporting", "observe", "1.2.3", "5.5.0", -1, 0, Verdict.UNPROTECTED, "observing", "It observes.", "Switch.");
+    private static final BrokerCheck OBSERVER = new BrokerCheck(
+            new BrokerVerdict("broker-a", Verdict.UNPROTECTED, "observing", "It observes.", "Switch.", "restart", true, 25, 0, List.of(), List.of(MASTER)),
+            List.of(
+                    new Uncovered("broadcasting", "They keep their own offsets.", "Cluster them.", List.of("m:1"), List.of("caches"), 1, -1),
+                    new Uncovered("one-server", "Only one node is listed.", "List all.", List.of("m:1"), List.of(), 0, -1)),
+            true,
+            new Stake(7_200_000, 400, 815, 1, 4, List.of(new Stake.Group("billing", 390, 805))));
+
+    @AutoClose
+    private final TableNode node = new TableNode();
+
+    PilotCommandsTest() {
+        List<BrokerCheck> checks = List.of(new BrokerCheck(Verdicts.notCovered("-b", true), List.of()), OBSERVER);
+        node.serves(RequestCode.CHECK_BROKERS, request -> new VerdictListBody(checks).encode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"broker-a, 1", "broker-a --allow-observing, 0", "broker-a --allow-observing --wait 1m, 0", "--allow-observing, 1"})
+    void anObserverPassesOnlyOnRequestAndABrokerWithoutThePluginNever(String arguments, int exitCode) {
+        assertThat(node.run("brokers check " + arguments).exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void checkGivesTheMeanAndPeakAndNamesRisks() {
+        String out = node.run("brokers check").out();
+
+        assertThat(out.lines()).allMatch(line -> line.length() <= 100);
+        assertThat(out.replaceAll("\\s+", " "))
+                .contains(
+                        "-b: NOT COVERED",
+                        "broker-a: OBSERVING",
+                        "In the last 2h, a restart would have repeated a mean of 400 messages and a peak of 815",
+                        "Risk: Only one node is listed.",
+                        "PLUG-IN ROCKETMQ BEHIND");
+    }
+
+    @Test
+    void csvEscapesADashAndLeavesUnknownRepeatsEmpty() {
+        assertThat(node.run("brokers check -o csv").out().lines().toList().get(1))
+                .startsWith("'-b,UNPROTECTED,not-covered,")
+                .contains(",failover,true,,,")
+                .doesNotContain("-1");
+    }
+
+    @Test
+    void theReportSaysWhatWouldBeGainedEvenWithoutAHistory() {
+        CommandRun report = node.run("brokers report");
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(report.rows())
+                .contains(
+                        "-b NOT COVERED - - - - -",
+                        "broker-a OBSERVING 400 815 1 4 2h",
+                        "billing broker-a 390 805",
+                        "broker-a, caches: They keep their own offsets. Cluster them.");
+        assertThat(report.out()).contains("Covered: 1 of 2 brokers", "in the last 2h");
+        assertThat(report.err()).contains("failovers are left out");
+        assertThat(node.run("brokers report -o json").out()).contains("\"periodMillis\":7200000", "\"covered\":false");
+    }
+
+    @Test
+    void aWatchRepeatsUntilItsReaderExits() {
+        StringWriter out = new StringWriter();
+        Terminal terminal = new Terminal(
+                new PrintWriter(out), new PrintWriter(new StringWriter()), true, false, Map.of(), () -> node.requests(RequestCode.CHECK_BROKERS) == 2);
+
+        assertThat(TidemarkMain.run(terminal, "brokers", "check", "--watch", "--server", node.address())).isZero();
+
+        assertThat(out.toString().split("\u001b\\[2J", -1)).hasSize(3);
+        assertThat(out.toString()).contains("\u001b[31mNOT COVERED\u001b[0m");
+    }
+}

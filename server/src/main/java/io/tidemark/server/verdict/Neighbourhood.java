@@ -1,0 +1,77 @@
+package io.tidemark.server.verdict;
+
+import io.tidemark.core.protocol.verdict.BrokerCheck;
+import java.util.HashMap;
+import java.util.List;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import java.util.Set;
+import io.tidemark.core.protocol.verdict.Verdicts;
+import java.util.Map;
+
+/**
+ * The brokers that members have found in their RocketMQ clusters, by the names that clients see. Times are from a monotonic
+ * clock. Not thread-safe.
+ */
+final class Neighbourhood {
+    /** A member of a large cluster takes several reports to name all brokers. */
+    private static final long KEPT_MILLIS = 120_000;
+
+    private static final int BROKERS_MAX = 20_000;
+
+    private final Map<String, Neighbour> brokers = new HashMap<>();
+
+    private static final class Neighbour {
+        long namedMillis;
+
+        /** Until when it counts as named by a member that does not only observe. */
+        long besideFullModeMillis;
+
+        boolean isRetired;
+
+        Neighbour(long nowMillis) {
+            besideFullModeMillis = nowMillis;
+        }
+    }
+
+    void add(MemberReport report, long nowMillis) {
+        report.neighbours().forEach((name, isRetired) -> {
+            if (brokers.size() < BROKERS_MAX || brokers.containsKey(name)) {
+                Neighbour broker = brokers.computeIfAbsent(name, first -> new Neighbour(nowMillis));
+                broker.namedMillis = nowMillis;
+                broker.isRetired |= isRetired;
+                if (!report.mode().equals("observe")) {
+                    broker.besideFullModeMillis = nowMillis + KEPT_MILLIS;
+                }
+            }
+        });
+    }
+
+    void retire(String name) {
+        Neighbour broker = brokers.get(name);
+        if (broker != null) {
+            broker.isRetired = true;
+        }
+    }
+
+    /** Returns those of a report's neighbours that its member should remember as retired. */
+    List<String> newlyRetired(MemberReport report) {
+        return report.neighbours().entrySet().stream()
+                .filter(named -> !named.getValue())
+                .map(Map.Entry::getKey)
+                .filter(name -> brokers.containsKey(name) && brokers.get(name).isRetired)
+                .toList();
+    }
+
+    void expire(long nowMillis) {
+        brokers.values().removeIf(broker -> nowMillis - broker.namedMillis >= KEPT_MILLIS);
+    }
+
+    /** Returns the checks of the brokers that are neither known to have the plug-in nor retired. */
+    List<BrokerCheck> notCovered(Set<String> covered, long nowMillis) {
+        return brokers.entrySet().stream()
+                .filter(broker -> !broker.getValue().isRetired && !covered.contains(broker.getKey()))
+                .map(broker -> Verdicts.notCovered(broker.getKey(), nowMillis >= broker.getValue().besideFullModeMillis))
+                .map(verdict -> new BrokerCheck(verdict, List.of()))
+                .toList();
+    }
+}

@@ -1,0 +1,109 @@
+package io.tidemark.server.verdict;
+
+import org.junit.jupiter.api.BeforeEach;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.core.offset.Claimant;
+import java.time.Duration;
+import io.tidemark.server.remoting.FakeOffsetStore;
+import io.tidemark.core.offset.FormatLevel;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.Map;
+import io.tidemark.core.protocol.verdict.Stake;
+import io.tidemark.raft.TableChange;
+import org.junit.jupiter.api.Test;
+import io.tidemark.core.protocol.verdict.Verdict;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
+import org.junit.jupiter.api.AutoClose;
+import static org.assertj.core.api.Assertions.tuple;
+
+/** What a node makes of the reports of an observing master without a slave, whose RocketMQ cluster also has broker-b. */
+class PilotTest {
+    @AutoClose
+    private final FakeOffsetStore store = new FakeOffsetStore();
+
+    private long nowMillis;
+    private long sequence;
+    private String mode = "observe";
+    private String kind = "observing";
+    private boolean knowsRetirement;
+    private BrokerMembers node = startNode();
+
+    @BeforeEach
+    void claim() {
+        store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
+        store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "m:1", 1, false)));
+    }
+
+    private BrokerMembers startNode() {
+        return new BrokerMembers(store::claims, new BrokerNames("broker-a"), () -> nowMillis);
+    }
+
+    private MemberReport report(long repeats) {
+        nowMillis += 3_000;
+        long token = store.claims().get(0).token();
+        Forecast forecast = new Forecast(Verdict.UNPROTECTED, kind, "Cause", "", "master", token, -1, repeats, repeats / 100, List.of());
+        MemberReport report = new MemberReport(
+                "m:1", 1, ++sequence, false, mode, "1", "5", forecast, "", List.of(), List.of(),
+                Map.of("billing", repeats - 10, "audit", 10L), Map.of("broker-a", false, "broker-b", knowsRetirement));
+        assertThat(node.report("", report)).isTrue();
+        return report;
+    }
+
+    @Test
+    void anObserverWouldBeProtectedOnceItsReportsHaveSettledAndUnlessItHasAnotherRisk() {
+        report(25);
+        assertThat(node.checks().get(0).wouldBeProtected()).isFalse();
+
+        LongStream.range(0, 5).forEach(i -> report(25));
+        assertThat(node.checks().get(0).wouldBeProtected()).isTrue();
+        assertThat(node.checks().get(0).verdict().verdict()).isEqualTo(Verdict.UNPROTECTED);
+
+        kind = "unreachable";
+        report(25);
+        assertThat(node.checks().get(0).wouldBeProtected()).isFalse();
+    }
+
+    @Test
+    void theStakeIsTheMeanAndPeakOfAtMostAWeek() {
+        LongStream.of(25, 340, 835).forEach(this::report);
+
+        assertThat(node.checks().get(0).stake())
+                .isEqualTo(new Stake(6_000, 400, 835, 4, 8, List.of(new Stake.Group("billing", 390, 825), new Stake.Group("audit", 10, 10))));
+        assertThat(node.checks().get(0).withoutGroups().stake()).isEqualTo(new Stake(6_000, 400, 835, 4, 8, List.of()));
+
+        nowMillis += Duration.ofDays(7).toMillis();
+        report(25);
+        assertThat(node.checks().get(0).stake()).extracting("periodMillis", "peakWithout").containsExactly(0L, 25L);
+    }
+
+    @Test
+    void aBrokerWithoutThePluginIsNotCoveredAndIsAnAlarmOnlyAfterThePilot() {
+        report(25);
+        assertThat(node.verdicts()).extracting("broker", "kind").containsExactly(tuple("broker-a", "observing"), tuple("broker-b", "not-covered"));
+        assertThat(node.verdicts().get(1).observing()).isTrue();
+
+        mode = "full";
+        report(25);
+        assertThat(node.verdicts().get(1).observing()).isFalse();
+
+        nowMillis += 120_000;
+        assertThat(node.verdicts()).hasSize(1);
+    }
+
+    @Test
+    void aRetiredBrokerStaysOutAfterARestartOfTheNode() {
+        report(25);
+        node.retire("broker-b");
+
+        assertThat(node.newlyRetired(report(25))).containsExactly("broker-b");
+        assertThat(node.verdicts()).hasSize(1);
+
+        knowsRetirement = true;
+        node = startNode();
+        assertThat(node.newlyRetired(report(25))).isEmpty();
+        assertThat(node.verdicts()).hasSize(1);
+    }
+}
