@@ -1,14 +1,20 @@
 /**
  * The page's view state, kept in the URL fragment so that links can be shared and the back button works.
  *
- * view: "brokers", "cluster", "changes", or "" for groups. In "brokers", broker is the open broker.
+ * view: one of VIEWS. Without it, a group or a field of the list means "groups", and otherwise the overview is shown.
+ * In "brokers", broker is the open broker.
  * search, topic, broker, idle, status, sort, after: which groups are listed.
- * group: the open group, or ""; show, cursor: which of its positions are listed.
+ * group: the open group, or ""; show, order, cursor: which of its positions are listed.
  * range: the time range of the charts or changes.
  */
 
+/** The views and their titles, in the order of the navigation. */
+export const VIEWS = new Map([
+    ["", "Overview"], ["groups", "Groups"], ["brokers", "Brokers"], ["changes", "Changes"], ["report", "Report"], ["cluster", "Cluster"],
+]);
+
 const LIST_NAMES = ["search", "topic", "broker", "idle", "status", "sort", "after"];
-const NAMES = ["view", ...LIST_NAMES, "group", "show", "cursor", "range"];
+const NAMES = ["view", ...LIST_NAMES, "group", "show", "order", "cursor", "range"];
 
 /** Other values of "show" that shared links contain. */
 const SHOW_ALIASES = new Map([["back", "rewound"], ["held", ""]]);
@@ -17,6 +23,9 @@ const SHOW_ALIASES = new Map([["back", "rewound"], ["held", ""]]);
 export function currentView() {
     const fields = new URLSearchParams(location.hash.slice(1));
     const view = Object.fromEntries(NAMES.map((name) => [name, fields.get(name) ?? ""]));
+    if (view.view === "" || !VIEWS.has(view.view)) {
+        view.view = impliesGroups(view) ? "groups" : "";
+    }
     view.show = SHOW_ALIASES.get(view.show) ?? view.show;
     // Without a sort order, "after" is a group's name.
     view.sort ||= view.after === "" ? "" : "name";
@@ -25,10 +34,15 @@ export function currentView() {
 
 /** Returns the fields of a view that select the list of groups. */
 export function listOf(view) {
-    return Object.fromEntries(LIST_NAMES.map((name) => [name, view[name]]));
+    return {view: "groups", ...Object.fromEntries(LIST_NAMES.map((name) => [name, view[name]]))};
 }
 
 /** Returns the URL fragment of a view. */
 export function hrefOf(view) {
-    return `#${new URLSearchParams(Object.entries(view).filter(([, value]) => value !== ""))}`;
+    const fields = view.view === "groups" && impliesGroups(view) ? {...view, view: ""} : view;
+    return `#${new URLSearchParams(Object.entries(fields).filter(([, value]) => value !== ""))}`;
+}
+
+function impliesGroups(view) {
+    return [...LIST_NAMES, "group"].some((name) => view[name]);
 }

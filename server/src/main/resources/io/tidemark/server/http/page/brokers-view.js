@@ -1,21 +1,39 @@
 /** Each broker's verdict, and the members and takeovers of one broker: the one in the URL, or else the worst. */
 
 import {ask} from "./ask.js";
-import {askEvents} from "./events.js";
+import {askEvents, when} from "./events.js";
 import {backOff, repeat} from "./repeat.js";
-import {exceptionsOf, factsOf, figure, label, repeatsWithOf, takeoverRows, verdictOf} from "./protection.js";
+import {
+    caveatSentences, caveatsOf, exceptionsOf, isCovered, memberStateOf, NO_BROKER, othersOf, protectedCount, roleOf, stateOf, verdictCell, worstFirst,
+} from "./protection.js";
+import {figure, label, latency, number} from "./words.js";
 import {fillSteps, fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
-import {latency, number} from "./words.js";
+import {joinTakeovers, outcomeOf} from "./takeovers.js";
+import {PagedTable} from "./paged-table.js";
+import {periodOf, stakeCells, stakeSentence, stakeWith, stakeWithout} from "./stake.js";
 import {shell} from "./text.js";
 
-const NO_BROKER = "No broker reports. Copy the tidemark-broker jar into a broker's lib/ directory, and set tidemarkServers in its broker.conf.";
+/** The orders of a PagedTable of verdicts. */
+export const VERDICT_ORDERS = {
+    verdict: (broker) => stateOf(broker).urgency,
+    name: ({broker}) => broker,
+    without: stakeWithout,
+    with: stakeWith,
+};
 
 export class BrokersView {
 
     #list = document.getElementById("protection");
     #takeovers = document.getElementById("takeovers");
     #verdicts = {why: "The brokers are loading."};
+    #brokersTable = new PagedTable(this.#list.querySelector("table"), {cells: brokerRow, name: ({broker}) => broker, orders: VERDICT_ORDERS});
+    #takeoversTable = new PagedTable(this.#takeovers.querySelector("table"), {
+        cells: takeoverRow,
+        name: ({note}) => `${note.from} ${note.to}`,
+        key: ({revision}) => `${revision}`,
+        orders: {time: ({timeMillis}) => timeMillis, repeats: ({note}) => note.repeats || 0, skips: ({note}) => note.skips || 0},
+    });
 
     /** The broker in the URL; null while the view is closed. */
     #wanted = null;
@@ -56,11 +74,10 @@ export class BrokersView {
         if (this.#wanted === null) {
             return;
         }
-        const urgency = (broker) => verdictOf(broker, broker.observing).urgency;
-        const brokers = (this.#verdicts.brokers ?? []).toSorted((a, b) => urgency(b) - urgency(a));
+        const brokers = worstFirst(this.#verdicts.brokers ?? []);
         const chosen = brokers.find(({broker}) => this.#wanted === "" || broker === this.#wanted);
         const missing = chosen === undefined && this.#wanted !== "" ? ` No broker is named “${this.#wanted}”.` : "";
-        fillTable(this.#list.querySelector("table"), brokers.map(brokerRow), brokers.map(({broker}) => ({key: broker})));
+        this.#brokersTable.show(brokers);
         setText(this.#list.querySelector(".message"), this.#verdicts.why ?? totals(brokers) + missing);
         document.getElementById("broker").hidden = chosen === undefined;
         if (chosen !== undefined) {
@@ -94,50 +111,69 @@ export class BrokersView {
         if (signal.aborted) {
             return;
         }
-        const rows = takeoverRows(history);
+        const rows = joinTakeovers(history.events).filter(({note}) => note?.isTakeover).map((event) => ({...event, nowMillis: history.timeMillis}));
         const partial = `Some may be missing. For all of them, run: ${shell`tidemark brokers history ${name}`}`;
         this.#showTakeovers(rows, history.next !== null || !history.complete ? partial : rows.length === 0 ? "None in the history." : "");
     }
 
     #showTakeovers(rows, message) {
-        fillTable(this.#takeovers.querySelector("table"), rows);
+        this.#takeoversTable.show(rows);
         setText(this.#takeovers.querySelector(".message"), message);
     }
 }
 
 function totals(brokers) {
-    const good = brokers.filter(({verdict}) => verdict === "PROTECTED");
-    return brokers.length === 0 ? NO_BROKER : `${number(good.length)} of ${number(brokers.length)} protected.`;
+    const others = othersOf(brokers);
+    return brokers.length === 0 ? NO_BROKER : `${number(protectedCount(brokers))} of ${number(brokers.length)} protected${others && `; ${others}`}.`;
 }
 
 function brokerRow(broker) {
-    const notes = [exceptionsOf(broker), broker.observing ? "only observes" : "", broker.judgedBy === "restart" ? "no slave; judged by a restart" : ""];
     return [
         {text: broker.broker, href: hrefOf({view: "brokers", broker: broker.broker})},
-        {...verdictOf(broker, broker.observing), note: notes.filter((note) => note !== "").join("; ")},
-        figure(broker.repeatsWithout),
-        repeatsWithOf(broker),
-        broker.verdict === "PROTECTED" ? "" : broker.cause,
+        verdictCell(broker),
+        ...stakeCells(broker),
+        periodOf(broker),
+        isCovered(broker) ? "" : broker.cause,
     ];
 }
 
+function takeoverRow({note, timeMillis, nowMillis}) {
+    const avoided = (value) => ({text: figure(value), note: note.observed && value >= 0 ? "would have" : ""});
+    return [
+        label(note.event === "promotion" ? "failover" : note.event || "start"),
+        when(timeMillis, nowMillis),
+        note.from || "–",
+        note.to || "–",
+        avoided(note.repeats),
+        avoided(note.skips),
+        {...outcomeOf(note), note: note.observed && note.repeats >= 0 ? "" : note.sentence},
+    ];
+}
+
+function factsOf(broker) {
+    const stake = stakeSentence(broker);
+    const scope = `This counts consumers that restart or rebalance${exceptionsOf(broker).length === 0 ? "" : ", and leaves out the exceptions below"}.`;
+    return [broker.remedy, stake && `${stake} ${scope}`, ...caveatSentences(broker)].filter((text) => text !== "").map((text) => ({text}));
+}
+
 function showBroker(broker) {
-    const {text, sign} = verdictOf(broker, broker.observing);
+    const {text, sign} = stateOf(broker);
     const [verdict, cause] = document.getElementById("broker-status").children;
     setText(document.getElementById("broker-title"), broker.broker);
     verdict.dataset.sign = sign;
-    setText(verdict, broker.uncovered.length === 0 ? text : `${text}, ${exceptionsOf(broker)}`);
+    setText(verdict, caveatsOf(broker) === "" ? text : `${text}, ${caveatsOf(broker)}`);
     setText(cause, broker.cause);
     fillSteps(document.getElementById("broker-facts"), factsOf(broker));
     document.getElementById("replicas").hidden = broker.members.length === 0;
+    document.getElementById("takeovers").hidden = broker.kind === "not-covered";
     fillTable(document.querySelector("#replicas table"), broker.members.map((member) => [
         member.address,
-        {text: label(member.role), note: member.state === "reporting" ? "" : member.state},
+        {text: label(roleOf(member, broker)), note: member.state === "reporting" ? "" : member.state},
         label(member.mode),
         member.pluginVersion || "–",
         member.rocketMqVersion || "–",
         member.behindMillis < 0 ? "–" : latency(member.behindMillis / 1_000),
         // The broker's cause is that of its worst member, and is shown above.
-        {...verdictOf(member, broker.observing), note: broker.cause.includes(member.cause) ? "" : `${member.cause} ${member.remedy}`},
+        {...memberStateOf(member, broker), note: broker.cause.includes(member.cause) ? "" : `${member.cause} ${member.remedy}`},
     ]));
 }

@@ -1,4 +1,4 @@
-/** The recent events of all groups that the account may read. */
+/** The recent events of the brokers, and of all groups that the account may read. */
 
 import {askEvents, eventCells, operationsShown} from "./events.js";
 import {backOff, repeat} from "./repeat.js";
@@ -6,6 +6,7 @@ import {dayAndTime, number} from "./words.js";
 import {fillLinks, fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
 import {HOUR, RANGES} from "./ranges.js";
+import {joinTakeovers} from "./takeovers.js";
 
 const GROUPS_NAMED_MAX = 3;
 
@@ -15,6 +16,13 @@ export class ChangesView {
 
     /** The node's clock minus the browser's, so that the range is right on a computer whose clock is wrong. */
     #clockDifference = 0;
+
+    #claims;
+
+    /** @param claims the ClaimsView, which knows the default broker's name */
+    constructor(claims) {
+        this.#claims = claims;
+    }
 
     /** Starts polling a view, and returns a function that stops it. */
     open(view) {
@@ -30,6 +38,7 @@ export class ChangesView {
         let history;
         try {
             history = await askEvents("/api/v1/history", {sinceMillis}, signal);
+            history.events = joinTakeovers(history.events, await this.#claims.loadedDefaultName());
         } catch (failure) {
             if (!signal.aborted) {
                 setText(this.#section.querySelector(".message"), `History is not available: ${failure.message}`);
@@ -44,7 +53,7 @@ export class ChangesView {
         const {operations, note} = operationsShown(
             history, `tidemark offsets history --since ${range.millis / HOUR}h`, `No changes since ${dayAndTime(from)}.`);
         this.#fill(
-            operations.map((operation) => eventCells(operation, history.timeMillis).toSpliced(1, 0, groupsCell(operation))),
+            operations.map((operation) => eventCells(operation, history.timeMillis).toSpliced(1, 0, subjectCell(operation))),
             operations.map(({revision}) => ({key: `${revision}`})),
             note);
     }
@@ -52,11 +61,14 @@ export class ChangesView {
     #fill(rows, data, message) {
         fillTable(this.#section.querySelector("table"), rows, data);
         setText(this.#section.querySelector(".message"), message);
-        this.#section.querySelector(".hint").hidden = rows.length === 0;
+        this.#section.querySelector(".hint").hidden = !rows.some((cells) => cells.at(-1).command);
     }
 }
 
-function groupsCell({groups}) {
+function subjectCell({groups, note}) {
+    if (note?.broker) {
+        return {text: note.broker, href: hrefOf({view: "brokers", broker: note.broker})};
+    }
     if (groups.length <= 1) {
         return groups.length === 0 ? "–" : {text: groups[0], href: hrefOf({group: groups[0]})};
     }

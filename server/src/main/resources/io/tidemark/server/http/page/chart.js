@@ -9,6 +9,9 @@ const HEIGHT = 170;
 /** Marks that are closer than this, in CSS pixels, share one label. */
 const MARK_SPACE = 36;
 
+/** The steps between a value axis's ticks. The library's own include 2.5, which a format of whole numbers would round. */
+const TICK_STEPS = Array.from({length: 24}, (_, i) => [1, 2, 5].map((digit) => Number(`${digit}e${i - 4}`))).flat();
+
 export class Chart {
 
     #shown = {points: [], from: 0, to: 1, marks: [], reading: "–", note: ""};
@@ -47,7 +50,7 @@ export class Chart {
             },
             axes: [
                 {...axis, size: 30, space: 80, values: (_, ticks) => ticks.map(timeOfTick)},
-                {...axis, size: widthOfTicks, space: 30, values: (_, ticks) => ticks.map(format)},
+                {...axis, size: widthOfTicks, space: 22, incrs: TICK_STEPS, values: (_, ticks) => ticks.map(format)},
             ],
             series: [{}, ...lines.map((_, i) => ({
                 stroke: colour(i === 0 ? "outline-color" : "text-decoration-color"),

@@ -1,19 +1,38 @@
 /** The claims and notices of the masters that use the broker plug-in. */
 
 import {ask} from "./ask.js";
-import {fillTable, keepChildren, setText} from "./rows.js";
-import {ago, number} from "./words.js";
+import {keepChildren, setText} from "./rows.js";
+import {ago, count, number} from "./words.js";
+import {PagedTable} from "./paged-table.js";
 
 const NOTICE_AGE_MAX_MILLIS = 24 * 3_600_000;
+const NOTICES_MAX = 10;
 
 export class ClaimsView {
 
     #section = document.getElementById("claims");
     #brokers = [];
     #defaultName = "";
+    #firstRefresh = Promise.withResolvers();
+    #table = new PagedTable(this.#section.querySelector("table"), {
+        cells: brokerRow,
+        name: ({broker}) => broker,
+        orders: {
+            state: urgency,
+            name: ({broker}) => broker,
+            write: ({lastWriteAgeMillis}) => lastWriteAgeMillis,
+            rejected: ({skipped}) => skipped,
+        },
+    });
 
     /** Returns the default broker's name, or "" until it has been listed. */
     defaultName() {
+        return this.#defaultName;
+    }
+
+    /** Returns the same once the first refresh has ended. */
+    async loadedDefaultName() {
+        await this.#firstRefresh.promise;
         return this.#defaultName;
     }
 
@@ -36,11 +55,13 @@ export class ClaimsView {
 
     #show(brokers, message) {
         this.#brokers = brokers;
-        // A long list is folded, so the brokers that need attention come first.
-        const ordered = brokers.toSorted((a, b) => urgency(b) - urgency(a));
-        fillTable(this.#section.querySelector("table"), ordered.map(brokerRow));
+        this.#firstRefresh.resolve();
+        this.#table.show(brokers);
         setText(this.#section.querySelector(".message"), message);
-        this.#showNotices(ordered.filter(hasNotice));
+        const noted = brokers.filter(hasNotice).sort((a, b) => a.noticeAgeMillis - b.noticeAgeMillis);
+        this.#showNotices(noted.slice(0, NOTICES_MAX));
+        setText(this.#section.querySelector(".hint"),
+            noted.length > NOTICES_MAX ? `These are the newest of ${count(noted.length, "notice")}. For all of them, run: tidemark brokers list` : "");
     }
 
     #showNotices(brokers) {

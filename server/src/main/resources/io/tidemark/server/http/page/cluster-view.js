@@ -58,16 +58,22 @@ export class ClusterView {
     }
 }
 
-function memberRow(member) {
+/** Returns the table cell with a member's role. */
+export function memberRole(member) {
     const role = ROLES[member.role] ?? "";
+    return member.reachable
+        ? {text: role, sign: member.role === "LEADER" ? "leader" : "member"}
+        : {text: "No response", note: role === "" ? "" : `was ${role.toLowerCase()}`, sign: "failure"};
+}
+
+function memberRow(member) {
     const address = member.clientAddress || "–"; // unknown until the member has responded once
     if (!member.reachable) {
-        const was = role === "" ? "" : `was ${role.toLowerCase()}`;
-        return [member.name, {text: "No response", note: was, sign: "failure"}, "–", "–", "–", address, "–"];
+        return [member.name, memberRole(member), "–", "–", "–", address, "–"];
     }
     return [
         member.name,
-        {text: role, sign: member.role === "LEADER" ? "leader" : "member"},
+        memberRole(member),
         number(member.term),
         number(member.applied),
         number(member.behind),

@@ -2,6 +2,7 @@
 
 import {askPages} from "./ask.js";
 import {count, dayAndTime, number, since} from "./words.js";
+import {headlineOf, outcomeOf} from "./takeovers.js";
 import {operationsOf} from "./history.js";
 
 /** Bounds the changed positions that are loaded for a list of events. */
@@ -50,7 +51,10 @@ export function operationsShown(history, listAll, nothing) {
 
 /** Returns the cells Event, When, Who, Why and Undo. An operation's label, if it has one, comes first. */
 export function eventCells(operation, nowMillis) {
-    const {label, kind, changes, partial, undoes, undoneBy} = operation;
+    if (operation.note !== undefined) {
+        return brokerEventCells(operation, nowMillis);
+    }
+    const {label, changes, partial, undoes, undoneBy} = operation;
     const undo = undoOf(operation);
     // An undo also reverts the positions of the groups that are not listed.
     const unlisted = partial || undo.command === undefined ? 0 : operation.positions - changes.length;
@@ -63,13 +67,31 @@ export function eventCells(operation, nowMillis) {
     ];
     return [
         {
-            text: `${label ? `${label}. ` : ""}${KINDS.get(kind)?.title ?? kind}${undoes > 0 ? ` of revision ${undoes}` : ""}`,
+            text: `${label ? `${label}. ` : ""}${titleOf(operation)}${undoes > 0 ? ` of revision ${undoes}` : ""}`,
             note: details.filter((detail) => detail !== "").join("; "),
         },
         when(operation.timeMillis, nowMillis),
         authorOf(operation),
         operation.reason || "–",
         undo,
+    ];
+}
+
+function titleOf({kind, reason}) {
+    return kind === "REWIND" && reason.startsWith("reset lost") ? "Reset lost" : KINDS.get(kind)?.title ?? kind;
+}
+
+/** Returns the same cells for a broker's event from joinTakeovers. None can be undone. */
+function brokerEventCells(event, nowMillis) {
+    const {note} = event;
+    // The headline already has an observer's estimate and a count of skips.
+    const said = note.kind === "survivors" || note.event !== "" && note.observed && note.repeats >= 0 ? "" : note.sentence;
+    return [
+        {text: headlineOf(note)},
+        when(event.timeMillis, nowMillis),
+        note.kind === "forget" ? authorOf(event) : "",
+        note.event === "" ? said : {...outcomeOf(note), note: said},
+        "",
     ];
 }
 

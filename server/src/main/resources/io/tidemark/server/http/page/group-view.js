@@ -3,14 +3,16 @@
 import {ask, LONG_TIMEOUT_MILLIS} from "./ask.js";
 import {askEvents} from "./events.js";
 import {backOff, repeat} from "./repeat.js";
-import {count, number, rate, since} from "./words.js";
+import {ago, count, number, rate, since} from "./words.js";
+import {fillFigures} from "./figures.js";
 import {fillLinks, fillSteps, fillTable, setText} from "./rows.js";
 import {GroupCharts} from "./group-charts.js";
 import {HistoryView} from "./history-view.js";
-import {hrefOf, listOf} from "./address.js";
+import {currentView, hrefOf, listOf} from "./address.js";
 import {isUnknown, lagCell, showsLastCommit, statusCell, statusFields, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
 import {keyOf} from "./history.js";
 import {nextSteps, stepsAfterDeletion} from "./next-steps.js";
+import {onSort, showOrder} from "./sorting.js";
 
 const PAGE_POSITIONS = 100;
 
@@ -32,6 +34,8 @@ export class GroupView {
     /** @param brokers the ClaimsView, which knows the default broker's name */
     constructor(brokers) {
         this.#brokers = brokers;
+        onSort(this.#positions.querySelector("table"), (order) =>
+            location.hash = hrefOf({...currentView(), order: order === "worst" ? "" : order, cursor: ""}));
     }
 
     /** Starts polling a view, and returns a function that stops it. */
@@ -47,6 +51,7 @@ export class GroupView {
             setText(this.#message, "Loading …");
         }
         document.getElementById("all-groups").href = hrefOf(listOf(view));
+        showOrder(this.#positions.querySelector("table"), view.order || "worst");
         this.#charts.open(view);
         const name = encodeURIComponent(view.group);
         // Separate loops, because history needs a leader and must not delay the status.
@@ -59,14 +64,14 @@ export class GroupView {
     }
 
     async #refreshLag(view, name, signal) {
-        const positions = (status, after) => ask(`/api/v1/lag/${name}`,
-            {...statusFields(status), after, sort: "worst", max: PAGE_POSITIONS, consistency: "stale"}, signal, LONG_TIMEOUT_MILLIS);
+        const positions = (status, after, sort) => ask(`/api/v1/lag/${name}`,
+            {...statusFields(status), after, sort, max: PAGE_POSITIONS, consistency: "stale"}, signal, LONG_TIMEOUT_MILLIS);
         let page;
         let worst;
         try {
-            // The next steps are about the worst positions, which a filter or a later page may leave out.
-            const listed = positions(view.show, view.cursor);
-            [page, worst] = await Promise.all([listed, view.show + view.cursor === "" ? listed : positions("", "")]);
+            // The next steps are about the worst positions, which a filter, an order or a later page may leave out.
+            const listed = positions(view.show, view.cursor, view.order || "worst");
+            [page, worst] = await Promise.all([listed, view.show + view.cursor + view.order === "" ? listed : positions("", "", "worst")]);
         } catch (failure) {
             if (failure.status === 404) {
                 await this.#showMissing(name, signal);
@@ -160,6 +165,7 @@ export class GroupView {
         status.firstElementChild.dataset.sign = sign;
         setText(status.firstElementChild, text);
         setText(status.lastElementChild, meaning);
+        fillFigures(this.#details.querySelector(".figures"), figuresOf(summary));
         setText(document.getElementById("group-facts"), [
             `${count(summary.positions, "position")} in ${count(summary.topics, "topic")} on ${count(summary.brokers, "broker")}.`,
             consumersFact(summary, timeMillis),
@@ -196,6 +202,31 @@ export class GroupView {
 /** Returns a page's positions and its queues without an offset. Those have lag, so they follow the stalled positions. */
 function positionsOf({positions, queuesWithoutOffset = []}) {
     return positions.toSpliced(positions.findLastIndex(({status}) => status === "STALLED") + 1, 0, ...queuesWithoutOffset);
+}
+
+function figuresOf(summary) {
+    const perSecond = (label, value) => value === undefined ? {label, value: "–"} : {label, value: rate(value), unit: "per second"};
+    const {text, note} = lagCell(summary);
+    return [
+        {label: "Lag", value: text, note},
+        perSecond("Messages in", summary.inPerSecond),
+        perSecond("Messages out", summary.outPerSecond),
+        {label: "Time to catch up", ...catchUpOf(summary)},
+    ];
+}
+
+function catchUpOf({status, lag, catchUpMillis, outPerSecond}) {
+    if (lag === 0) {
+        return {value: "Caught up"};
+    }
+    if (catchUpMillis !== undefined) {
+        return {value: ago(catchUpMillis), unit: "at these rates"};
+    }
+    if (outPerSecond === undefined || lag === undefined) {
+        return {value: "–"};
+    }
+    // A healthy group also has a small lag that never reaches 0.
+    return status === "OK" ? {value: "Keeps up"} : {value: "Never", unit: "at these rates"};
 }
 
 function consumersFact(summary, nowMillis) {

@@ -7,6 +7,7 @@ import {DeletedView} from "./deleted-view.js";
 import {fillLinks, fillTable, setText} from "./rows.js";
 import {hasDeadLetters, isUnknown, lagCell, showsLastCommit, statusCell, statusFields, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
 import {number, since} from "./words.js";
+import {onSort, showOrder} from "./sorting.js";
 import {visible} from "./text.js";
 
 const PAGE_GROUPS = 50;
@@ -17,6 +18,7 @@ export class GroupsView {
     #section = document.getElementById("groups");
     #search = document.getElementById("search");
     #filters = [...this.#section.querySelectorAll(".filters [name]")];
+    #more = document.getElementById("more-filters");
     #deleted = new DeletedView();
     #typing = 0;
     #watch;
@@ -32,10 +34,12 @@ export class GroupsView {
             this.#typing = setTimeout(() => {
                 const filters = Object.fromEntries(this.#filters.map(({name, value}) => [name, value]));
                 // Replace the history entry, so that each keystroke does not add one.
-                history.replaceState(null, "", hrefOf({...currentView(), ...filters, after: ""}));
+                history.replaceState(null, "", firstPageOf({...currentView(), ...filters}));
                 changed();
             }, TYPING_MILLIS);
         });
+        onSort(this.#section.querySelector("table"), (sort) => location.hash = firstPageOf({...currentView(), sort}));
+        this.#more.addEventListener("click", () => this.#more.ariaExpanded = `${this.#more.ariaExpanded !== "true"}`);
         document.addEventListener("keydown", (event) => {
             const typed = event.key === "/" && !event.ctrlKey && !event.metaKey && !event.target.matches("input");
             if (typed && !this.#section.hidden) {
@@ -54,11 +58,15 @@ export class GroupsView {
     /** Starts polling a view, and returns a function that stops it. The previous rows stay until new ones arrive. */
     open(view) {
         for (const filter of this.#filters) {
-            const value = filter.name === "sort" && view.sort === "worst" ? "" : visible(view[filter.name]);
+            const value = visible(view[filter.name]);
             if (filter.value !== value) {
                 filter.value = value;
             }
         }
+        if (view.topic + view.broker + view.idle !== "") {
+            this.#more.ariaExpanded = "true";
+        }
+        showOrder(this.#section.querySelector("table"), view.sort || "worst");
         const list = listOf(view);
         const stops = [repeat((signal) => this.#refresh(list, signal), backOff(2_000, 15_000)), this.#deleted.open(list)];
         return () => stops.forEach((stop) => stop());
@@ -90,7 +98,7 @@ export class GroupsView {
     }
 
     #show(view, page) {
-        if (Object.values(view).every((value) => value === "")) {
+        if (hrefOf(view) === hrefOf({view: "groups"})) {
             this.#watch.offer(page);
         }
         fillLinks(this.#section.querySelector(".choices"),
@@ -112,7 +120,7 @@ export class GroupsView {
             return;
         }
         if (failure.status === 400) {
-            this.#fill(view, {groups: []}, [{text: "Clear the filters", href: hrefOf({})}]);
+            this.#fill(view, {groups: []}, [{text: "Clear the filters", href: hrefOf({view: "groups"})}]);
         }
         this.#say(`The groups cannot be shown: ${failure.message}`);
     }
@@ -138,6 +146,11 @@ export class GroupsView {
     #say(text) {
         setText(this.#section.querySelector(".message"), text);
     }
+}
+
+/** Returns the URL of a list's first page, which need not name the default order. */
+function firstPageOf(view) {
+    return hrefOf({...view, sort: view.sort === "worst" ? "" : view.sort, after: ""});
 }
 
 function deadLettersCell(group) {

@@ -12,6 +12,8 @@ const STATUSES = new Map([
     ["IDLE", {text: "Idle", sign: "still", meaning: "No offset moved recently, and no message is known to wait."}],
 ]);
 
+const BEHIND = ["STALLED", "STOPPED", "LAGGING"];
+
 export const UNKNOWN_LAG_HINT = "Lag is known only for queues whose broker runs the broker plug-in and is attached. "
     + "The Brokers view lists those brokers.";
 
@@ -23,6 +25,30 @@ export function isUnknown({unknownMillis}) {
 /** Whether a group has sent messages to its dead-letter queue in the last 5 minutes. */
 export function hasDeadLetters({deadLettersPerMinute}) {
     return deadLettersPerMinute > 0;
+}
+
+/** Whether a broker reports this cause for a group or position. */
+export function hasCause(item, cause) {
+    return item.cause === cause || item.causes?.[cause] !== undefined;
+}
+
+/** Whether groups that need attention may follow the first page of a listing with the worst groups. */
+export function isCut({groups, next}) {
+    const last = groups.at(-1);
+    return next !== null && (needsAttention(last) || statusOf(last).sign === "warning");
+}
+
+/** Returns {least, exact}: how many groups need attention, from the first page of a listing with the worst groups. */
+export function attentionCount(listing) {
+    const {groups, statuses, unknown = 0} = listing;
+    const behind = BEHIND.reduce((sum, status) => sum + (statuses[status] ?? 0), 0);
+    const others = groups.filter((group) => needsAttention(group) && !BEHIND.includes(group.status)).length;
+    return {least: Math.max(behind + others, unknown), exact: !isCut(listing)};
+}
+
+function needsAttention(group) {
+    return BEHIND.includes(group.status) || isUnknown(group) || hasDeadLetters(group) || group.expired > 0 || group.stranded > 0
+        || hasCause(group, "reset-lost");
 }
 
 /** Whether a group's last commit says something about its consumers. The broker plug-in writes only changed offsets. */
@@ -38,7 +64,7 @@ export function statusOf(item) {
         const meaning = `No report from a broker for ${ago(item.unknownMillis)}.${note === "" ? "" : ` Before that, the group ${note}.`}`;
         return {key: "UNKNOWN", text: "Unknown", note, sign: "unknown", meaning};
     }
-    const has = (cause) => item.cause === cause || item.causes?.[cause] !== undefined;
+    const has = (cause) => hasCause(item, cause);
     if (has("mixed-filters")) {
         return {...reported, text: "Drops messages", meaning: "Its consumers have different filters, so each drops what the other wants."};
     }
@@ -56,7 +82,7 @@ export function statusOf(item) {
     if (calm && item.stranded > 0) {
         return {...reported, text: "Removed queues", sign: "warning", meaning: "Unread messages are in queues that their topic no longer has."};
     }
-    if (calm && has("reset-lost")) {
+    if ((calm || item.status === "REWOUND") && has("reset-lost")) {
         return {...reported, text: "Reset lost", sign: "warning", meaning: "A consumer ignored a reset."};
     }
     if (calm && has("unsubscribed")) {
@@ -103,7 +129,7 @@ export function statusLinks({statuses, unknown = 0, losing = 0}, chosen, hrefFor
         ...(unknown > 0 || chosen === "unknown" ? [counted("unknown", "Unknown", "unknown", unknown)] : []),
         ...[...STATUSES].flatMap(([status, {text, sign}]) => [
             // These keep up, but have dead letters or messages that they will never read.
-            ...(status === "OK" && (losing > 0 || chosen === "losing") ? [counted("losing", "Missing messages", "warning", losing)] : []),
+            ...(status === "OK" && (losing > 0 || chosen === "losing") ? [counted("losing", "With warnings", "warning", losing)] : []),
             counted(status.toLowerCase(), text, sign, statuses[status]),
         ]),
     ];

@@ -6,12 +6,14 @@ import {BrokersView} from "./brokers-view.js";
 import {ChangesView} from "./changes-view.js";
 import {ClaimsView} from "./claims-view.js";
 import {ClusterView} from "./cluster-view.js";
-import {currentView, hrefOf} from "./address.js";
+import {currentView, hrefOf, VIEWS} from "./address.js";
 import {fillLinks} from "./rows.js";
 import {GroupView} from "./group-view.js";
 import {GroupsView} from "./groups-view.js";
 import {GroupWatch} from "./group-watch.js";
+import {OverviewView} from "./overview-view.js";
 import {repeat} from "./repeat.js";
+import {ReportView} from "./report-view.js";
 
 const CLUSTER_MILLIS = 1_000;
 const BROKERS_MILLIS = 2_000;
@@ -20,9 +22,15 @@ const clusterView = new ClusterView();
 const activityView = new ActivityView();
 const brokersView = new BrokersView();
 const claimsView = new ClaimsView();
-const changesView = new ChangesView();
+const changesView = new ChangesView(claimsView);
+const overviewView = new OverviewView(claimsView);
+const reportView = new ReportView(claimsView);
 const groupView = new GroupView(claimsView);
-const groupsView = new GroupsView(showAddress, new GroupWatch((groups) => clusterView.showGroups(groups)));
+const groupsView = new GroupsView(showAddress, new GroupWatch((groups) => {
+    clusterView.showGroups(groups);
+    overviewView.show({groups});
+}));
+const views = {overview: overviewView, groups: groupsView, group: groupView, brokers: brokersView, changes: changesView, report: reportView};
 let stopPolling = () => {};
 let clusterId = "";
 
@@ -38,6 +46,7 @@ async function lookAtCluster(signal) {
         }
         console.info("the node is not responding:", failure.message);
         clusterView.showSilence();
+        overviewView.show({cluster: {members: []}});
         activityView.showGap();
         return;
     }
@@ -49,23 +58,25 @@ async function lookAtCluster(signal) {
     }
     clusterId = known;
     clusterView.show(cluster, health, claimsView.brokers(), brokersView.verdicts());
+    overviewView.show({cluster});
     activityView.show(cluster.node, activity);
+}
+
+async function refreshVerdicts(signal) {
+    await brokersView.refresh(signal);
+    overviewView.show({verdicts: brokersView.verdicts()});
+    reportView.showVerdicts(brokersView.verdicts());
 }
 
 /** Shows the view that the URL names, and keeps polling its data. */
 function showAddress() {
     stopPolling();
     const view = currentView();
-    const name = ["brokers", "cluster", "changes"].includes(view.view) ? view.view : view.group === "" ? "groups" : "group";
+    const name = view.view === "groups" && view.group !== "" ? "group" : view.view || "overview";
     document.body.dataset.view = name;
     document.querySelectorAll(".view").forEach((element) => element.hidden = element.id !== name);
-    fillLinks(document.getElementById("views"), [
-        {text: "Groups", href: hrefOf({}), current: name === "groups" || name === "group"},
-        {text: "Brokers", href: hrefOf({view: "brokers"}), current: name === "brokers"},
-        {text: "Changes", href: hrefOf({view: "changes"}), current: name === "changes"},
-        {text: "Cluster", href: hrefOf({view: "cluster"}), current: name === "cluster"},
-    ]);
-    stopPolling = {groups: groupsView, group: groupView, brokers: brokersView, changes: changesView}[name]?.open(view) ?? (() => {});
+    fillLinks(document.getElementById("views"), [...VIEWS].map(([each, text]) => ({text, href: hrefOf({view: each}), current: each === view.view})));
+    stopPolling = views[name]?.open(view) ?? (() => {});
 }
 
 addEventListener("hashchange", () => {
@@ -79,5 +90,5 @@ addEventListener("hashchange", () => {
 showAddress();
 // In loops of their own, because these requests wait for a leader and must not delay the health summary.
 repeat((signal) => claimsView.refresh(signal), () => BROKERS_MILLIS);
-repeat((signal) => brokersView.refresh(signal), () => BROKERS_MILLIS);
+repeat(refreshVerdicts, () => BROKERS_MILLIS);
 repeat(lookAtCluster, () => CLUSTER_MILLIS);

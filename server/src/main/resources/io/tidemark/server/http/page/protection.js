@@ -1,63 +1,94 @@
-/** The wording of brokers' verdicts and takeovers. The node and the brokers compute both. Does not use the DOM. */
+/** The wording of brokers' verdicts. The node and the brokers compute them. Does not use the DOM. */
 
 import {count, number} from "./words.js";
-import {when} from "./events.js";
 
-const VERDICTS = new Map([
-    ["UNPROTECTED", {text: "Unprotected", sign: "failure", urgency: 3}],
-    ["UNKNOWN", {text: "Unknown", sign: "unknown", urgency: 2}],
-    ["PROTECTED", {text: "Protected", sign: "well", urgency: 0}],
-]);
+/** Worst first. "counted" follows a number of brokers. */
+const STATES = {
+    unprotected: {text: "Unprotected", counted: "unprotected", sign: "failure", urgency: 6},
+    unknown: {text: "Unknown", counted: "unknown", sign: "unknown", urgency: 5},
+    notCovered: {text: "Not covered", counted: "not covered", sign: "warning", urgency: 4},
+    notReady: {text: "Observing, not ready", counted: "observing but not ready", sign: "warning", urgency: 3},
+    observing: {text: "Observing", counted: "observing", sign: "observing", urgency: 2},
+    ready: {text: "Observing, ready", counted: "observing and ready", sign: "ready", urgency: 1},
+    protected: {text: "Protected", counted: "protected", sign: "well", urgency: 0},
+};
 
-const OUTCOMES = new Map([
-    ["protected", {text: "Protected", sign: "well"}],
-    ["kept", {text: "Kept its own offsets", sign: "warning"}],
-    ["stale", {text: "Tidemark was behind", sign: "warning"}],
-    ["late", {text: "Loaded late", sign: "warning"}],
-    ["observed", {text: "Observed", sign: "still"}],
-]);
+/** The kinds in a broker's "uncovered" that are risks of its configuration. All others are progress that Tidemark does not cover. */
+const RISKS = ["misspelt-setting", "one-server"];
 
-/** The reason of a takeover's event: its kind, a sentence, and facts as key=value. Older plug-ins send no facts. */
-const TAKEOVER = /^(takeover|observed): (.*?)(?: \((event=[^()]*)\))?$/s;
+export const NO_BROKER = "No broker reports. Copy the tidemark-broker jar into a broker's lib/ directory, and set tidemarkServers in its broker.conf.";
 
-/** The reason of an event that counts the skips which the takeover before it has avoided since. */
-const SURVIVORS = /^survivors: .* \(master=(\S+) skips=(\d+) mode=full[ )]/s;
-
-/** Returns the text, sign and urgency of a broker's or member's verdict. A broker that only observes is no alarm. */
-export function verdictOf({verdict}, observing) {
-    const shown = VERDICTS.get(verdict) ?? VERDICTS.get("UNKNOWN");
-    return observing ? {...shown, sign: "still", urgency: 1} : shown;
+/** Returns the text, sign and urgency of a broker's verdict. */
+export function stateOf({verdict, kind, observing, wouldBeProtected}) {
+    if (kind === "not-covered") {
+        return STATES.notCovered;
+    }
+    if (observing) {
+        // Older nodes do not report whether an observer would be protected.
+        return wouldBeProtected === undefined ? STATES.observing : wouldBeProtected ? STATES.ready : STATES.notReady;
+    }
+    return verdict === "PROTECTED" ? STATES.protected : verdict === "UNPROTECTED" ? STATES.unprotected : STATES.unknown;
 }
 
-/** Returns the sentences below a broker's verdict, as {text}. */
-export function factsOf({remedy, judgedBy, repeatsWithout, repeatsWith, skippedGroups, observing, uncovered}) {
-    const withIt = repeatsWith < 0 ? "" : `, and ${number(repeatsWith)} with it${observing ? " in full mode" : ""}`;
-    const late = uncommitted(uncovered, "plus the messages");
+/** Returns the text and sign of a member's verdict. A member of a broker that only observes is no alarm. */
+export function memberStateOf({verdict, kind}, {observing}) {
+    if (observing && kind === "observing") {
+        return STATES.observing;
+    }
+    return {...stateOf({verdict}), ...(observing ? {sign: "still"} : {})};
+}
+
+/** Whether a broker is protected, or would be in full mode. */
+export function isCovered({verdict, wouldBeProtected}) {
+    return wouldBeProtected ?? verdict === "PROTECTED";
+}
+
+/** Sorts brokers by their verdicts, and then by their mean repeats. */
+export function worstFirst(brokers) {
+    const mean = ({stake}) => stake?.meanWithout ?? -1;
+    return brokers.toSorted((a, b) => stateOf(b).urgency - stateOf(a).urgency || mean(b) - mean(a));
+}
+
+export function protectedCount(brokers) {
+    return brokers.filter(({verdict}) => verdict === "PROTECTED").length;
+}
+
+/** Counts the brokers that are not protected, by state: "1 not covered, 2 observing and ready". */
+export function othersOf(brokers) {
+    return [...Map.groupBy(worstFirst(brokers), stateOf)].filter(([state]) => state !== STATES.protected)
+        .map(([{counted}, some]) => `${number(some.length)} ${counted}`).join(", ");
+}
+
+/** Returns the kinds of progress that a broker's verdict does not cover. */
+export function exceptionsOf({uncovered = []}) {
+    return uncovered.filter(({kind}) => !RISKS.includes(kind));
+}
+
+export function risksOf({uncovered = []}) {
+    return uncovered.filter(({kind}) => RISKS.includes(kind));
+}
+
+/** Returns the words that follow a verdict with exceptions or risks, or "". */
+export function caveatsOf(broker) {
+    const parts = [[exceptionsOf(broker), "exception"], [risksOf(broker), "risk"]]
+        .filter(([some]) => some.length > 0).map(([some, noun]) => count(some.length, noun));
+    return parts.length === 0 ? "" : `with ${parts.join(" and ")}`;
+}
+
+/** Returns the table cell with a broker's verdict. */
+export function verdictCell(broker) {
+    const {text, sign} = stateOf(broker);
+    const byRestart = broker.judgedBy === "restart" && broker.members.length > 0;
+    return {text, sign, note: [caveatsOf(broker), byRestart ? "no slave; judged by a restart" : ""].filter((note) => note !== "").join("; ")};
+}
+
+/** Returns the sentences on what a broker's verdict leaves out. */
+export function caveatSentences(broker) {
     return [
-        remedy,
-        repeatsWithout < 0 ? "" : `A ${judgedBy} now would repeat about ${count(repeatsWithout, "message")} without Tidemark${withIt}`
-            + `${late === "" ? "" : `, ${late} that pull consumers have not committed`}. `
-            + `This counts consumers that restart or rebalance${uncovered.length === 0 ? "" : ", and leaves out the exceptions below"}.`,
-        skippedGroups.length === 0 ? "" : `Tidemark cannot store these groups: ${skippedGroups.join(", ")}.`,
-        ...uncovered.map((each) => `Not covered: ${each.description}${whereOf(each)} Remedy: ${each.remedy}`),
-    ].filter((text) => text !== "").map((text) => ({text}));
-}
-
-/** Returns the words that follow a verdict with exceptions, or "". */
-export function exceptionsOf({uncovered}) {
-    return uncovered.length === 0 ? "" : `with ${count(uncovered.length, "exception")}`;
-}
-
-/** Returns the cell with a broker's repeats with Tidemark. Its note says if the number is not the whole. */
-export function repeatsWithOf({repeatsWith, uncovered}) {
-    const isWhole = repeatsWith < 0 || uncovered.length === 0;
-    return {text: figure(repeatsWith), note: isWhole ? "" : uncommitted(uncovered, "plus exceptions") || "plus exceptions"};
-}
-
-/** Returns what pull consumers add to the repeats, or "" if none commits late. */
-function uncommitted(uncovered, ifUnknown) {
-    const late = uncovered.find(({kind}) => kind === "late-commits");
-    return late === undefined ? "" : late.repeats > 0 ? `plus up to ${number(late.repeats)}` : ifUnknown;
+        ...(broker.skippedGroups.length === 0 ? [] : [`Tidemark cannot store these groups: ${broker.skippedGroups.join(", ")}.`]),
+        ...exceptionsOf(broker).map((each) => `Not covered: ${each.description}${whereOf(each)} Remedy: ${each.remedy}`),
+        ...risksOf(broker).map((each) => `Risk: ${each.description}${whereOf(each)} Remedy: ${each.remedy}`),
+    ];
 }
 
 function whereOf({groups, groupCount, members}) {
@@ -68,41 +99,9 @@ function whereOf({groups, groupCount, members}) {
     return ` ${count(groupCount, "group")}${groups.length === 0 ? "" : `: ${groups.join(", ")}${more}`}.`;
 }
 
-/** Returns the table rows of the promotions and restarts in a response of /api/v1/brokers/history/NAME. */
-export function takeoverRows({events, timeMillis}) {
-    // By master, the skips of the events so far. The newest event comes first.
-    const skips = new Map();
-    return events.flatMap((event) => {
-        const [, master, added] = SURVIVORS.exec(event.reason) ?? [];
-        if (master !== undefined) {
-            skips.set(master, (skips.get(master) ?? 0) + Number(added));
-        }
-        if (!TAKEOVER.test(event.reason)) {
-            return [];
-        }
-        const [, kind, sentence, pairs = ""] = TAKEOVER.exec(event.reason);
-        const facts = new Map(pairs.split(" ").map((pair) => pair.split("=")));
-        const outcome = facts.get("outcome") ?? kind;
-        const skipsAvoided = skips.get(facts.get("to"));
-        skips.delete(facts.get("to"));
-        return [[
-            label(facts.get("event") ?? "takeover"),
-            when(event.timeMillis, timeMillis),
-            facts.get("from") || "–",
-            facts.get("to") || "–",
-            figure(Number(facts.get("avoided"))),
-            figure(skipsAvoided),
-            {text: outcome, ...OUTCOMES.get(outcome), note: sentence},
-        ]];
-    });
-}
-
-/** Formats a number that is negative or NaN if it is unknown. */
-export function figure(value) {
-    return value >= 0 ? number(value) : "–";
-}
-
-/** Turns a token such as "acting-master" into "Acting master". */
-export function label(token) {
-    return token === "" ? "–" : token[0].toUpperCase() + token.slice(1).replaceAll("-", " ");
+/** Returns a member's role. After a failover, the previous master's last report still names it as the master. */
+export function roleOf(member, {members}) {
+    const masters = members.filter(({role}) => role === "master" || role === "acting-master");
+    const current = masters.find(({state}) => state === "reporting") ?? masters[0];
+    return masters.includes(member) && member !== current ? "former-master" : member.role;
 }

@@ -16,7 +16,7 @@ const FOLDED_ROWS = 10;
  * is followed by a button of the class "unfold" shows only its first rows until that button is pressed.
  *
  * @param rows arrays of cells in column order: a string, {text, note, href, sign}, {lags} for a sparkline, or {command}.
- *     The note is shown in small print after the text; the sign is one of those in page.css
+ *     The note is shown in small print after the text; a sign, one of those in page.css, makes the text a badge
  * @param data for each row, its data attributes. A row with a "key" keeps its element when the order changes
  */
 export function fillTable(table, rows, data = []) {
@@ -93,13 +93,13 @@ function fillText(element, {text, note = "", href = "", sign = ""}) {
     // Keep the link in the DOM: removing it, even briefly, loses the focus.
     const said = href === "" ? document.createTextNode(visible(text)) : link(element.querySelector("a"), text, href);
     [...element.childNodes].filter((node) => node !== said).forEach((node) => node.remove());
-    if (said.parentNode !== element && text !== "") {
-        element.append(said);
-    }
     if (sign !== "") {
-        const drawn = document.createElement("i");
-        drawn.dataset.sign = sign;
-        element.prepend(drawn);
+        const badge = element.appendChild(document.createElement("span"));
+        badge.className = "badge";
+        badge.dataset.sign = sign;
+        badge.append(said);
+    } else if (said.parentNode !== element && text !== "") {
+        element.append(said);
     }
     if (note !== "") {
         const small = document.createElement("small");

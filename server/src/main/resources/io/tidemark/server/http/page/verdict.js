@@ -6,7 +6,7 @@
  * "failure", and "unknown" (the groups or brokers could not be checked).
  */
 
-import {hasDeadLetters, isUnknown, statusOf} from "./lag.js";
+import {hasCause, hasDeadLetters, isCut} from "./lag.js";
 import {hrefOf} from "./address.js";
 import {number} from "./words.js";
 
@@ -42,28 +42,30 @@ export function judge(cluster, health, brokers = [], verdicts = {brokers: []}, g
     return verdict;
 }
 
-/** Leaves out the brokers that only observe, which are unprotected by choice. */
+/** Leaves out the brokers of a pilot, which are unprotected by choice. */
 function protectionLinks(brokers) {
     const listed = (wanted, sign, words) => {
-        const some = brokers.filter(({verdict, observing}) => verdict === wanted && !observing);
+        const some = brokers.filter(({verdict, kind, observing}) => (kind === "not-covered" ? kind : verdict) === wanted && !observing);
         const name = some.length === 1 ? some[0].broker : "";
         const text = `${name || `${number(some.length)} brokers`}${words}`;
         return some.length === 0 ? [] : [{text, sign, href: hrefOf({view: "brokers", broker: name})}];
     };
-    return [...listed("UNPROTECTED", "failure", " unprotected"), ...listed("UNKNOWN", "unknown", ": protection unknown")];
+    return [
+        ...listed("UNPROTECTED", "failure", " unprotected"),
+        ...listed("UNKNOWN", "unknown", ": protection unknown"),
+        ...listed("not-covered", "warning", " not covered"),
+    ];
 }
 
 /** The node counts statuses. It sorts groups that lose messages before all healthy groups, so the page counts those. */
 function groupLinks({groups, statuses, unknown, next}) {
     const counted = (status, sign, count) =>
         count > 0 ? [{text: `${number(count)} ${status}`, sign, href: hrefOf({status})}] : [];
-    const last = groups.at(-1);
-    const cut = next !== null && (!["OK", "IDLE", "REWOUND"].includes(last.status) || isUnknown(last) || hasDeadLetters(last) || last.expired > 0
-        || statusOf(last).sign === "warning");
+    const cut = isCut({groups, next});
     const listed = (what, some) => some.length === 0 ? [] : [{
         text: `${cut ? "≥ " : ""}${number(some.length)} ${what}`,
         sign: "warning",
-        href: hrefOf(some.length === 1 && !cut ? {group: some[0].group} : {}),
+        href: hrefOf(some.length === 1 && !cut ? {group: some[0].group} : {view: "groups"}),
     }];
     return [
         ...counted("stalled", "failure", statuses.STALLED),
@@ -73,6 +75,7 @@ function groupLinks({groups, statuses, unknown, next}) {
         ...listed("with dead letters", groups.filter(hasDeadLetters)),
         ...listed("with expired messages", groups.filter(({expired}) => expired > 0)),
         ...listed("with messages in removed queues", groups.filter(({stranded}) => stranded > 0)),
+        ...listed("with a lost reset", groups.filter((group) => hasCause(group, "reset-lost"))),
     ];
 }
 

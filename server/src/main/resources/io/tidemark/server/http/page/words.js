@@ -58,3 +58,24 @@ export function ago(millis) {
     const hours = Math.round(minutes / 60);
     return hours < 100 ? `${hours} h` : `${number(Math.round(hours / 24))} d`;
 }
+
+/** Formats the length of a period in words: "45 seconds", "3 hours", "7 days". */
+export function period(millis) {
+    const [length, unit] = [[86_400_000, "day"], [3_600_000, "hour"], [60_000, "minute"]].find(([each]) => millis >= 2 * each) ?? [1_000, "second"];
+    return count(Math.round(millis / length), unit);
+}
+
+/** Formats a number that is negative or NaN if it is unknown. */
+export function figure(value) {
+    return value >= 0 ? number(value) : "–";
+}
+
+/** Turns a token such as "acting-master" into "Acting master". */
+export function label(token) {
+    return token === "" ? "–" : token[0].toUpperCase() + token.slice(1).replaceAll("-", " ");
+}
+
+/** Lists the first few names: "a, b, c and 4 more". */
+export function someOf(names, most = 3) {
+    return names.slice(0, most).join(", ") + (names.length > most ? ` and ${number(names.length - most)} more` : "");
+}
