@@ -266,7 +266,7 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
         try (Browser browser = Browser.open()) {
             Path groups = stage.directory().resolveSibling(name + "-groups.png");
             stage.report().check("the page lists the group as STALLED: " + groups, () -> {
-                browser.show(URI.create(page));
+                browser.show(URI.create(page + "#view=groups"));
                 awaitStalled(browser, "[data-group='" + stuck + "']");
                 browser.saveScreenshot(groups);
             });

@@ -58,16 +58,15 @@ class IncidentPageTest {
             call(client, RequestCode.COMMIT_OFFSETS, ExtFields.EMPTY, position("billing", 1_500));
             long token = call(client, RequestCode.CLAIM_BROKER, claim(), new byte[0]);
 
-            browser.show(URI.create(page));
+            browser.show(URI.create(page + "#view=groups"));
             AtomicLong sequence = new AtomicLong();
             await().atMost(ClusterNode.PATIENCE).untilAsserted(() -> {
                 reportStuckQueue(client, token, sequence.incrementAndGet());
                 assertThat(browser.text("#groups tbody"))
-                        .startsWith("billing\tStalled\t3,500\t")
+                        .startsWith("billing\tStalled\t3,500\n100 uncommitted\n")
                         .contains("audit\tDead letters\t");
             });
-            assertThat(browser.text("#groups .choices").lines())
-                    .contains("All 2", "Missing messages 1", "OK 0", "Idle 0");
+            assertThat(browser.text("#groups .choices").lines()).contains("All 2", "With warnings 1", "OK 0", "Idle 0");
             assertThat(browser.text("#verdict-groups").lines()).containsExactly("1 stalled", "1 with dead letters");
             browser.show(URI.create(page + "#group=billing"));
             await().atMost(ClusterNode.PATIENCE).untilAsserted(() -> {

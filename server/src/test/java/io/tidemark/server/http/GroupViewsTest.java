@@ -41,7 +41,7 @@ class GroupViewsTest extends PageInBrowser {
         }
         page.commit(batch);
 
-        show("");
+        show("#view=groups");
         browser.awaitText("#groups", "Next page");
         browser.evaluate("document.querySelector('#groups .pages a').click()");
         browser.awaitText("#groups", "First page");
@@ -56,7 +56,7 @@ class GroupViewsTest extends PageInBrowser {
     @Test
     void focusStaysOnItsGroupWhenTheOrderChanges() throws Exception {
         list(group("audit", GroupStatus.LAGGING, 0), group("billing", GroupStatus.OK, 0));
-        show("");
+        show("#view=groups");
         browser.awaitText("#groups tbody", "billing");
         browser.type("/\uE015\uE004"); // Down, Tab
 

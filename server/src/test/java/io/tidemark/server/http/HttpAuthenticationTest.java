@@ -235,7 +235,7 @@ class HttpAuthenticationTest {
         assumeTrue(Browser.isInstalled(), Browser.NOT_INSTALLED);
         try (Browser browser = Browser.open()) {
             browser.show(URI.create("http://billing:secret-of-billing-account@127.0.0.1:"
-                    + listener.address().getPort() + "/"));
+                    + listener.address().getPort() + "/#view=groups"));
             browser.awaitText("#groups", "may not list all groups");
             browser.type("/billing");
             browser.awaitText("#groups .pages", "Open billing");

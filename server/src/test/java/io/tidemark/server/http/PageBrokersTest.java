@@ -1,6 +1,8 @@
 package io.tidemark.server.http;
 
 import static io.tidemark.server.http.PageResponses.brokerHistory;
+import static io.tidemark.server.http.PageResponses.notCovered;
+import static io.tidemark.server.http.PageResponses.observer;
 import static io.tidemark.server.http.PageResponses.verdict;
 import static io.tidemark.server.http.PageResponses.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,8 +34,7 @@ class PageBrokersTest extends PageInBrowser {
         assertThat(browser.text("#verdict-brokers").lines()).containsExactly("c unprotected", "b: protection unknown");
         click("#verdict-brokers a");
         browser.awaitText("#broker-status", "Unprotected <b>It\\u202e lags.</b>");
-        assertThat(browser.text("#protection tbody").lines().map(row -> row.charAt(0)))
-                .containsExactly('c', 'b', 'a');
+        assertThat(keys("#protection")).containsExactly("c", "b", "a");
         assertThat(browser.text("#broker-facts"))
                 .contains("Fix it.", "about 1,200 messages without Tidemark, and 4 with it", "rebalance", "<b>g</b>");
         assertThat(browser.text("#replicas tbody").strip())
@@ -72,8 +73,37 @@ class PageBrokersTest extends PageInBrowser {
         show("#view=brokers");
 
         browser.awaitText("#headline", "The cluster is healthy");
-        assertThat(browser.text("#protection")).contains("0 of 1 protected", "only observes");
+        assertThat(browser.text("#protection")).contains("0 of 1 protected", "Observing");
         assertThat(browser.text("#broker-facts")).contains("4 with it in full mode");
+    }
+
+    @Test
+    void brokerWithoutThePluginIsAnAlarmExceptInAPilot() throws Exception {
+        page.respond(Map.of(VERDICTS, verdicts(observer("a"), notCovered("b").put("observing", true))));
+
+        show("#view=brokers");
+
+        browser.awaitText("#broker-status", "Not covered No plug-in.");
+        browser.awaitText("#headline", "The cluster is healthy");
+        assertThat(browser.text("#protection [data-key=a]")).contains("Observing, ready");
+        assertThat(browser.text("#protection [data-key=b]")).doesNotContain("Observing");
+
+        page.respond(Map.of(VERDICTS, verdicts(verdict("a", "PROTECTED", ""), notCovered("b"))));
+        browser.awaitText("#verdict-brokers", "b not covered");
+    }
+
+    @Test
+    void onlyTheCurrentMasterIsShownAsMaster() throws Exception {
+        ObjectNode broker = verdict("a", "UNPROTECTED", "No slave.");
+        ObjectNode current = ((ObjectNode) broker.get("members").get(0)).put("role", "master");
+        broker.withArrayProperty("members")
+                .add(current.deepCopy().put("address", "10.0.0.7:10911").put("state", "vanished"));
+        page.respond(Map.of(VERDICTS, verdicts(broker)));
+
+        show("#view=brokers");
+
+        browser.awaitText("#replicas tbody", "10.0.0.7:10911\tFormer master");
+        assertThat(browser.text("#replicas tbody")).contains("10.0.0.8:10911\tMaster");
     }
 
     @Test
@@ -105,7 +135,7 @@ class PageBrokersTest extends PageInBrowser {
 
         show("#view=brokers");
 
-        browser.awaitText("#takeovers tbody", "Promotion");
+        browser.awaitText("#takeovers tbody", "Failover");
         assertThat(browser.text("#takeovers tbody"))
                 .containsSubsequence(
                         "h1:1\th2:1\t1,609\t25\tProtected",

@@ -1,6 +1,7 @@
 package io.tidemark.server.http;
 
 import static io.tidemark.server.http.PageResponses.NOW;
+import static io.tidemark.server.http.PageResponses.brokerHistory;
 import static io.tidemark.server.http.PageResponses.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,6 +53,38 @@ class PageHistoryTest extends PageInBrowser {
         browser.awaitText("#steps", "This group was deleted");
         assertThat(browser.text("#steps")).contains("on Jan 1", "by ops from 10.0.0.7", "“retired”", "tidemark undo 9");
         assertThat(browser.text("#group-message")).isEmpty();
+    }
+
+    @Test
+    void failoverIsOnePlainRow() throws Exception {
+        page.respond(Map.of(
+                "/api/v1/history",
+                brokerHistory(
+                        "survivors: saved 5 messages (master=h2:1 skips=5 mode=full)",
+                        "takeover: resumed (event=promotion from=h1:1 to=h2:1 avoided=24 outcome=protected consumed=24)",
+                        "claim: h2:1 is the master in epoch 2",
+                        "observed: tidemarkMode=full would have saved 0 repeated messages (consumed=0 delayed=0 log=sa...",
+                        "claim: h1:1 is the master in epoch 1")));
+
+        show("#view=changes");
+
+        browser.awaitText(
+                "#changes tbody tr", "broker-a failed over from h1:1 to h2:1; 24 repeats and 5 skips avoided");
+        assertThat(keys("#changes")).containsExactly("4", "2", "1");
+        assertThat(browser.text("#changes tbody"))
+                .contains("broker-a attached")
+                .doesNotContain("Claim", "event=", "consumed=", "skips=");
+    }
+
+    @Test
+    void lostResetHasItsOwnTitle() throws Exception {
+        String reason = "reset lost: the consumer kept its own offset";
+        page.respond(Map.of(
+                "/api/v1/history", history(new Event(9, NOW, "REWIND", "", "", reason, 0, 0, 1, changes("mail", 95)))));
+
+        show("#view=changes");
+
+        browser.awaitText("#changes tbody", "Reset lost");
     }
 
     private static List<Change> changes(String group, long after) {

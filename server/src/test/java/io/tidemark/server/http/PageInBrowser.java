@@ -2,6 +2,7 @@ package io.tidemark.server.http;
 
 import io.tidemark.failover.cluster.Browser;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,6 +53,16 @@ abstract class PageInBrowser {
 
     void click(String selector) throws IOException {
         browser.evaluate("document.querySelector(arguments[0]).click()", selector);
+    }
+
+    /** Returns the keys of all table rows that the document holds within an element. */
+    List<String> keys(String selector) throws IOException {
+        return browser.evaluate(
+                        "return [...document.querySelectorAll(arguments[0])].map((row) => row.dataset.key)",
+                        selector + " tbody tr")
+                .valueStream()
+                .map(key -> key.asText())
+                .toList();
     }
 
     String attribute(String selector, String name) throws IOException {

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -84,7 +85,10 @@ class PageLayoutTest extends PageInBrowser {
 
     @ParameterizedTest
     @CsvSource({
-        "'', #groups tbody",
+        "'', #overview-groups tbody",
+        "'', #overview-brokers tbody",
+        "#view=report, #report-gaps tbody",
+        "#view=groups, #groups tbody",
         "#group=g, #positions tbody",
         "#group=g, #events tbody",
         "#view=changes, #changes tbody",
@@ -101,23 +105,37 @@ class PageLayoutTest extends PageInBrowser {
             assertThat(browser.evaluate("""
                             const scrolls = (element) => getComputedStyle(element).overflowY === "auto"
                                 && element.scrollHeight > element.clientHeight;
-                            return [...document.querySelectorAll("html, div:has(> table), table, td")]
+                            return [...document.querySelectorAll("html, div:has(> table), table, td, .figure")]
                                 .filter((element) => scrolls(element) || element.scrollWidth > element.clientWidth + 1)
                                 .map((element) => `${element.tagName} ${element.dataset.title ?? element.className}`);
                             """)).as("cut off at %d px", width).isEmpty();
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"#group=g, #positions", "#view=brokers, #claims"})
-    void longTableShowsHowManyRowsAreFolded(String view, String section) throws Exception {
-        show(view);
+    @Test
+    void longTableShowsHowManyRowsAreFolded() throws Exception {
+        show("#group=g");
 
-        browser.awaitText(section, "Show 20 more");
-        assertThat(visibleRows(section)).isEqualTo(10);
-        click(section + " .unfold");
-        assertThat(visibleRows(section)).isEqualTo(30);
-        assertThat(browser.text(section + " .unfold")).isEqualTo("Show fewer");
+        browser.awaitText("#positions", "Show 20 more");
+        assertThat(visibleRows("#positions")).isEqualTo(10);
+        click("#positions .unfold");
+        assertThat(visibleRows("#positions")).isEqualTo(30);
+        assertThat(browser.text("#positions .unfold")).isEqualTo("Show fewer");
+    }
+
+    @Test
+    void firstGroupIsNearTheTopOnAPhone() throws Exception {
+        browser.emulate(375, "light");
+        show("#view=groups");
+
+        browser.awaitText("#groups tbody", NAME);
+        browser.awaitText("#headline", "brokers and groups need attention");
+        assertThat(browser.evaluate("return document.querySelector('#groups tbody tr').getBoundingClientRect().top")
+                        .asInt())
+                .isLessThan(280);
+        assertThat(browser.text("#groups .filters")).doesNotContain("Topic");
+        click("#more-filters");
+        assertThat(browser.text("#groups .filters")).contains("Topic");
     }
 
     private static int visibleRows(String section) throws Exception {

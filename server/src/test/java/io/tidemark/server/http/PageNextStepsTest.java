@@ -104,7 +104,7 @@ class PageNextStepsTest extends PageInBrowser {
         listing.putObject("statuses").put("STALLED", 1);
         page.respond(Map.of("/api/v1/lag", listing));
 
-        show("");
+        show("#view=groups");
 
         browser.awaitText("#verdict-groups", "3 unknown");
         browser.awaitText("#groups tbody", "billing\tUnknown was stalled\t");
@@ -125,7 +125,7 @@ class PageNextStepsTest extends PageInBrowser {
     void groupThatSendsEverythingToItsDeadLetterQueueDoesNotLookHealthy() throws Exception {
         serve(group("mail", OK).put("deadLetters", 1_296).put("deadLettersPerMinute", 60), position("", 0, OK));
 
-        show("");
+        show("#view=groups");
 
         browser.awaitText("#verdict-groups", "1 with dead letters");
         browser.awaitText("#groups tbody", "mail\tDead letters\t");
@@ -143,7 +143,7 @@ class PageNextStepsTest extends PageInBrowser {
     void messagesThatExpiredUnreadAreShown() throws Exception {
         serve(group("audit", OK).put("expired", 300), position("", 0, OK).put("expired", 300));
 
-        show("");
+        show("#view=groups");
 
         browser.awaitText("#verdict-groups", "1 with expired messages");
         browser.awaitText("#groups tbody", "300 expired");
@@ -164,6 +164,36 @@ class PageNextStepsTest extends PageInBrowser {
         browser.awaitText("#headline", "The cluster is healthy");
         browser.awaitText("#group-facts", "7 dead letters in total");
         assertThat(browser.text("#group")).doesNotContain("Next steps", "Consumer\n");
+    }
+
+    @Test
+    void lostResetNeedsAttention() throws Exception {
+        ObjectNode group = group("g", OK);
+        group.putObject("causes").putArray("reset-lost").add("orders");
+        serve(group, position("", 0, OK));
+
+        show("");
+
+        browser.awaitText("#verdict-groups", "1 with a lost reset");
+        browser.awaitText("#overview .figures", "Groups that need attention\n1 of 1");
+        assertNothingIsGreen("#overview-groups");
+    }
+
+    @Test
+    void groupShowsItsRatesAndWhetherItCatchesUp() throws Exception {
+        ObjectNode group = group("g", OK).put("inPerSecond", 20).put("outPerSecond", 25.5);
+        serve(group.deepCopy().put("catchUpMillis", 240_000), position("", 0, OK));
+
+        show("#group=g");
+
+        browser.awaitText("#group .figures", "4 min at these rates");
+        assertThat(browser.text("#group .figures")).contains("in\n20 per second", "out\n25.5 per second");
+
+        serve(group.put("outPerSecond", 20), position("", 0, OK));
+        browser.awaitText("#group .figures", "Keeps up");
+
+        serve(group.put("outPerSecond", 0).put("status", "STALLED"), position("", 0, STALLED));
+        browser.awaitText("#group .figures", "Never at these rates");
     }
 
     private void serve(ObjectNode group, ObjectNode... positions) throws Exception {

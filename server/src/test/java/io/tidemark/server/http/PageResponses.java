@@ -1,6 +1,7 @@
 package io.tidemark.server.http;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.protocol.EventsBody.Event;
 import io.tidemark.core.protocol.lag.GroupLagBody.Position;
@@ -10,6 +11,7 @@ import io.tidemark.core.protocol.lag.LagSeries;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Builds API responses for {@link ServedPage#respond}. A test adds the optional members that it needs. */
@@ -75,17 +77,63 @@ final class PageResponses {
                 .put("repeatsWith", 4);
     }
 
+    /** Returns a broker that only observes, and would be protected in full mode. */
+    static ObjectNode observer(String broker) {
+        return verdict(broker, "UNPROTECTED", "It observes.")
+                .put("kind", "observing")
+                .put("observing", true)
+                .put("wouldBeProtected", true);
+    }
+
+    /** Returns a broker without the plug-in. */
+    static ObjectNode notCovered(String broker) {
+        ObjectNode judged = verdict(broker, "UNPROTECTED", "No plug-in.");
+        judged.putArray("members");
+        return judged.put("kind", "not-covered")
+                .put("wouldBeProtected", false)
+                .put("repeatsWithout", -1)
+                .put("repeatsWith", -1)
+                .putNull("stake");
+    }
+
+    /** Adds three hours of figures to a broker. Each peak is twice its mean, and the first group has the highest mean. */
+    static ObjectNode withStake(ObjectNode broker, int mean, String... groups) {
+        ArrayNode top = broker.putObject("stake")
+                .put("periodMillis", 3 * 3_600_000)
+                .put("meanWithout", mean)
+                .put("peakWithout", 2 * mean)
+                .put("meanWith", 3)
+                .put("peakWith", 6)
+                .putArray("groups");
+        for (int i = 0; i < groups.length; i++) {
+            top.addObject().put("group", groups[i]).put("mean", mean - i).put("peak", 2 * (mean - i));
+        }
+        return broker;
+    }
+
     /** Returns the response of {@code /api/v1/verdicts}. */
     static Map<String, ?> verdicts(ObjectNode... brokers) {
         return Map.of("brokers", List.of(brokers));
     }
 
-    /** Returns the response of {@code /api/v1/brokers/history/NAME}. */
+    /** Returns a history with these events of broker-a, newest first. */
     static ObjectNode brokerHistory(String... reasons) {
-        List<Event> events = Stream.of(reasons)
-                .map(reason -> new Event(9, NOW, "CLAIM", "", "", reason, 0, 0, 0, List.of()))
+        List<Event> events = IntStream.range(0, reasons.length)
+                .mapToObj(i -> new Event(
+                        reasons.length - i,
+                        NOW,
+                        "CLAIM",
+                        "",
+                        "",
+                        reasons[i],
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        "broker broker-a",
+                        ""))
                 .toList();
-        return lastPage(Map.of("events", events, "complete", true));
+        return lastPage(Map.of("events", events, "complete", true, "knownSinceMillis", NOW - 86_400_000));
     }
 
     static ObjectNode lastPage(Map<String, ?> members) {

@@ -27,7 +27,7 @@ class WebPageTest extends PageInBrowser {
         }
         page.commit(batch);
 
-        show("");
+        show("#view=groups");
         browser.awaitText("#groups", "Next page");
         assertThat(browser.evaluate("return document.querySelectorAll('#groups tbody tr').length")
                         .asInt())
@@ -48,7 +48,7 @@ class WebPageTest extends PageInBrowser {
         StoreFailure tooLow = StoreFailure.unsupported(FormatLevel.HISTORY, FormatLevel.CLAIMS);
         page.reject("/api/v1/history/", 409, tooLow.remark());
 
-        show("");
+        show("#view=groups");
         browser.awaitText("#groups tbody", "unknown\tunknown");
         assertThat(browser.text("#groups .unknown-lag")).contains("broker plug-in");
 
@@ -70,7 +70,7 @@ class WebPageTest extends PageInBrowser {
             page.commit(batch);
         }
 
-        show("");
+        show("#view=groups");
         browser.awaitText("#groups", "Next page");
         browser.type("/77777");
         browser.awaitText("#groups tbody", "group-77777");
@@ -120,7 +120,7 @@ class WebPageTest extends PageInBrowser {
                         new Broker("broker-c", false, false, "10.0.0.9:10911", 0, false, 43, 90_000, 0, 2)));
         page.respond(Map.of("/api/v1/brokers", list));
 
-        show("");
+        show("#view=groups");
 
         browser.awaitText("#headline", "needs attention");
         assertThat(browser.text("#verdict-details")).isEqualTo("broker-c is detached");
@@ -178,7 +178,7 @@ class WebPageTest extends PageInBrowser {
 
     @Test
     void emptyTableShowsAMessage() throws Exception {
-        show("");
+        show("#view=groups");
         browser.awaitText("#groups", "No group has committed an offset yet.");
     }
 

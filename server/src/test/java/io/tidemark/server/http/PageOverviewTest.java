@@ -1,0 +1,98 @@
+package io.tidemark.server.http;
+
+import static io.tidemark.core.protocol.lag.GroupStatus.OK;
+import static io.tidemark.core.protocol.lag.GroupStatus.STALLED;
+import static io.tidemark.server.http.PageResponses.brokerHistory;
+import static io.tidemark.server.http.PageResponses.group;
+import static io.tidemark.server.http.PageResponses.listing;
+import static io.tidemark.server.http.PageResponses.notCovered;
+import static io.tidemark.server.http.PageResponses.observer;
+import static io.tidemark.server.http.PageResponses.verdict;
+import static io.tidemark.server.http.PageResponses.verdicts;
+import static io.tidemark.server.http.PageResponses.withStake;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first screen, and the links that lead past it. */
+@Tag("slow")
+class PageOverviewTest extends PageInBrowser {
+
+    @Test
+    void showsProtectionStakeGroupsLatestChangeAndNodes() throws Exception {
+        page.respond(Map.of(
+                "/api/v1/verdicts",
+                verdicts(withStake(verdict("a", "PROTECTED", ""), 20), withStake(verdict("b", "PROTECTED", ""), 340)),
+                "/api/v1/lag",
+                listing(group("<b>billing</b>", STALLED), group("audit", OK)),
+                "/api/v1/history",
+                brokerHistory("takeover: resumed (event=promotion from=h1:1 to=h2:1 avoided=24 outcome=protected)")));
+
+        show("");
+
+        browser.awaitText("#overview .figures", "Brokers protected\n2 of 2");
+        browser.awaitText("#overview .figures", "Groups that need attention\n1 of 2");
+        browser.awaitText("#overview .figures", "Nodes responding\n1 of 1");
+        browser.awaitText("#overview-changes", "broker-a failed over from h1:1 to h2:1; 24 repeats avoided");
+        assertThat(browser.text("#overview .figures"))
+                .contains("340 mean, peak 680", "failover of b, last 3 hours")
+                .doesNotContain("1,200");
+        assertThat(browser.text("#overview-groups tbody")).startsWith("<b>billing</b>\tStalled");
+        assertThat(browser.text("#views [aria-current]")).isEqualTo("Overview");
+    }
+
+    @Test
+    void pilotCountsTheBrokersThatAreReady() throws Exception {
+        page.respond(Map.of(
+                "/api/v1/verdicts", verdicts(observer("a"), notCovered("b").put("observing", true))));
+
+        show("");
+
+        browser.awaitText("#overview .figures", "Brokers ready for full mode\n1 of 2");
+        assertThat(browser.text("#overview .figures")).contains("1 not covered", "1,200 now");
+    }
+
+    @Test
+    void emptyClusterSaysHowToBegin() throws Exception {
+        page.respond(Map.of("/api/v1/verdicts", verdicts()));
+
+        show("");
+
+        browser.awaitText("#overview-brokers", "Copy the tidemark-broker jar");
+        browser.awaitText("#overview-groups", "No group has committed an offset yet.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "#group=x, group, Groups",
+        "#status=stalled, groups, Groups",
+        "#search=x, groups, Groups",
+        "#broker=a, groups, Groups",
+        "#sort=lag, groups, Groups",
+        "#view=brokers&broker=a, brokers, Brokers",
+        "#view=changes&range=6h, changes, Changes",
+        "#view=cluster, cluster, Cluster"
+    })
+    void sharedLinkOpensItsView(String link, String view, String tab) throws Exception {
+        show(link);
+
+        browser.awaitText("#views", "Overview");
+        assertThat(attribute("body", "data-view")).isEqualTo(view);
+        assertThat(browser.text("#views [aria-current]")).isEqualTo(tab);
+    }
+
+    @Test
+    void clearingTheSearchStaysInTheGroups() throws Exception {
+        show("#search=x");
+        browser.awaitText("#groups", "No group has “x”");
+
+        browser.type("/\uE010\uE003"); // End, Backspace
+
+        browser.awaitText("#groups", "No group has committed an offset yet.");
+        assertThat(browser.evaluate("return location.hash").asText()).isEqualTo("#view=groups");
+    }
+}
