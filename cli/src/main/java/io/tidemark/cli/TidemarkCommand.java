@@ -1,14 +1,12 @@
 package io.tidemark.cli;
 
-import java.util.HashMap;
-import java.util.Map;
-import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.account.AccountsCommand;
 import io.tidemark.cli.bookmark.BookmarksCommand;
 import io.tidemark.cli.broker.BrokersCommand;
 import io.tidemark.cli.cluster.ClusterCommand;
 import io.tidemark.cli.cluster.SnapshotCommand;
 import io.tidemark.cli.connect.EnvironmentDefaults;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.FailureReport;
 import io.tidemark.cli.file.BackupCommand;
 import io.tidemark.cli.file.VerifyCommand;
@@ -22,7 +20,9 @@ import io.tidemark.cli.offline.RestoreCommand;
 import io.tidemark.cli.offset.OffsetsCommand;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.version.BuildVersion;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

@@ -25,8 +25,13 @@ public final class TidemarkMain {
         PipeOutput pipe = new PipeOutput(new FileOutputStream(FileDescriptor.out));
         PrintWriter out = new PrintWriter(pipe, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        Terminal terminal =
-                new Terminal(out, err, Boolean.getBoolean(OUT_PROPERTY), Boolean.getBoolean(ERR_PROPERTY), System.getenv(), pipe::readerExited);
+        Terminal terminal = new Terminal(
+                out,
+                err,
+                Boolean.getBoolean(OUT_PROPERTY),
+                Boolean.getBoolean(ERR_PROPERTY),
+                System.getenv(),
+                pipe::readerExited);
         int exitCode = run(terminal, arguments);
         if (out.checkError() && exitCode == ExitCode.DONE) {
             terminal.say("the command succeeded, but its output could not be written completely. Is the disk full?");

@@ -67,8 +67,7 @@ class AffectedBrokersTest {
         node.lists(broker("broker-a", true));
 
         assertThat(messages(line))
-                .contains(
-                        "Any running consumers follow later")
+                .contains("Any running consumers follow later")
                 .doesNotContain("second");
     }
 

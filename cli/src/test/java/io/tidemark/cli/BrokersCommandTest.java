@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class BrokersCommandTest {
 
-    private static final String HEADINGS =
-            "BROKER STATE OWNER EPOCH ACTING TOKEN LAST WRITE SKIPPED UNSEEN CHANGES";
+    private static final String HEADINGS = "BROKER STATE OWNER EPOCH ACTING TOKEN LAST WRITE SKIPPED UNSEEN CHANGES";
 
     private static final Broker ATTACHED = new Broker("broker-a", true, true, "10.0.0.7:10911", 3, false, 41, 12, 0, 0);
     private static final Broker DETACHED =

@@ -107,9 +107,11 @@ class ClusterCommandTest {
 
         assertThat(node.run("cluster status --answer-timeout 60").out()).contains("LEADER");
         CommandRun late = node.run("cluster status --answer-timeout 1");
- assertThat(late.out()).contains("NO RESPONSE", "did not respond in time").doesNotContain("DOWN");
- assertThat(late.err()).contains("1 node did not respond in time").doesNotContain("--server");
- assertThat(late.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+        assertThat(late.out())
+                .contains("NO RESPONSE", "did not respond in time")
+                .doesNotContain("DOWN");
+        assertThat(late.err()).contains("1 node did not respond in time").doesNotContain("--server");
+        assertThat(late.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
     }
 
     @Test

@@ -161,8 +161,8 @@ class GroupLagTest {
         assertThat(result.rows())
                 .containsExactly(
                         "BROKER TOPIC QUEUE ID STATUS LAG LAG TIME OFFSET HELD QUEUE END CLIENT",
-    "- orders 1 STALLED 900 12m5s 100 no 1000 w\\u202e1",
-    "- orders 0 OK 0 0s 1000 no 1000 -");
+                        "- orders 1 STALLED 900 12m5s 100 no 1000 w\\u202e1",
+                        "- orders 0 OK 0 0s 1000 no 1000 -");
         assertThat(result.err())
                 .contains(
                         "billing is STALLED, with a lag of 900 messages and 12m5s.",

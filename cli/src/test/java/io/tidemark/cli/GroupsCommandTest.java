@@ -1,7 +1,5 @@
 package io.tidemark.cli;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
@@ -9,6 +7,8 @@ import io.tidemark.core.protocol.RequestCode;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupsCommandTest {
 
@@ -129,13 +129,21 @@ class GroupsCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"groups describe biling", "groups delete biling", "groups clone biling x", "offsets get -g biling", "offsets reset -g biling --all-topics --shift 1"})
+    @ValueSource(
+            strings = {
+                "groups describe biling",
+                "groups delete biling",
+                "groups clone biling x",
+                "offsets get -g biling",
+                "offsets reset -g biling --all-topics --shift 1"
+            })
     void aMistypedGroupGetsASuggestion(String line) {
         assertThat(node.run(line).err()).containsOnlyOnce("Did you mean the group billing?");
     }
 
     @Test
     void helpHasTheCommandsOwnOptionsBeforeTheConnections() {
-        assertThat(CommandRun.run("groups list --help").out()).containsSubsequence("--status", "--watch", "Connection options:", "--access-key", "--server");
+        assertThat(CommandRun.run("groups list --help").out())
+                .containsSubsequence("--status", "--watch", "Connection options:", "--access-key", "--server");
     }
 }

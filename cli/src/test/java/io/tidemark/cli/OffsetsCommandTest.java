@@ -165,7 +165,8 @@ class OffsetsCommandTest {
         assertThat(node.holds("", "orders", "billing", 1)).isTrue();
         assertThat(node.offset("", "refunds", "billing", 0)).isEqualTo(7);
         assertThat(node.offset("broker-b", "orders", "billing", 0)).isEqualTo(50);
-        assertThat(command("get --group billing --topic orders --queue 1 -o wide").rows())
+        assertThat(command("get --group billing --topic orders --queue 1 -o wide")
+                        .rows())
                 .contains("- orders billing 1 50 yes 2026-01-01T00:00:00Z 2026-01-01T00:00:01Z 101");
     }
 

@@ -1,33 +1,64 @@
 package io.tidemark.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.io.PrintWriter;
-import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.Stake;
-import java.io.StringWriter;
-import io.tidemark.cli.output.Terminal;
-import org.junit.jupiter.api.Test;
+import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
 import io.tidemark.core.protocol.verdict.Verdicts;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.tidemark.core.protocol.verdict.Uncovered;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands of a pilot in which broker-a observes, and a broker whose name begins with a dash has no plug-in. */
 class PilotCommandsTest {
     private static final BrokerVerdict.Member MASTER = new BrokerVerdict.Member(
-            "m:1", "master", "reporting", "observe", "1.2.3", "5.5.0", -1, 0, Verdict.UNPROTECTED, "observing", "It observes.", "Switch.");
+            "m:1",
+            "master",
+            "reporting",
+            "observe",
+            "1.2.3",
+            "5.5.0",
+            -1,
+            0,
+            Verdict.UNPROTECTED,
+            "observing",
+            "It observes.",
+            "Switch.");
     private static final BrokerCheck OBSERVER = new BrokerCheck(
-            new BrokerVerdict("broker-a", Verdict.UNPROTECTED, "observing", "It observes.", "Switch.", "restart", true, 25, 0, List.of(), List.of(MASTER)),
+            new BrokerVerdict(
+                    "broker-a",
+                    Verdict.UNPROTECTED,
+                    "observing",
+                    "It observes.",
+                    "Switch.",
+                    "restart",
+                    true,
+                    25,
+                    0,
+                    List.of(),
+                    List.of(MASTER)),
             List.of(
-                    new Uncovered("broadcasting", "They keep their own offsets.", "Cluster them.", List.of("m:1"), List.of("caches"), 1, -1),
-                    new Uncovered("one-server", "Only one node is listed.", "List all.", List.of("m:1"), List.of(), 0, -1)),
+                    new Uncovered(
+                            "broadcasting",
+                            "They keep their own offsets.",
+                            "Cluster them.",
+                            List.of("m:1"),
+                            List.of("caches"),
+                            1,
+                            -1),
+                    new Uncovered(
+                            "one-server", "Only one node is listed.", "List all.", List.of("m:1"), List.of(), 0, -1)),
             true,
             new Stake(7_200_000, 400, 815, 1, 4, List.of(new Stake.Group("billing", 390, 805))));
 
@@ -40,7 +71,12 @@ class PilotCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"broker-a, 1", "broker-a --allow-observing, 0", "broker-a --allow-observing --wait 1m, 0", "--allow-observing, 1"})
+    @CsvSource({
+        "broker-a, 1",
+        "broker-a --allow-observing, 0",
+        "broker-a --allow-observing --wait 1m, 0",
+        "--allow-observing, 1"
+    })
     void anObserverPassesOnlyOnRequestAndABrokerWithoutThePluginNever(String arguments, int exitCode) {
         assertThat(node.run("brokers check " + arguments).exitCode()).isEqualTo(exitCode);
     }
@@ -87,9 +123,15 @@ class PilotCommandsTest {
     void aWatchRepeatsUntilItsReaderExits() {
         StringWriter out = new StringWriter();
         Terminal terminal = new Terminal(
-                new PrintWriter(out), new PrintWriter(new StringWriter()), true, false, Map.of(), () -> node.requests(RequestCode.CHECK_BROKERS) == 2);
+                new PrintWriter(out),
+                new PrintWriter(new StringWriter()),
+                true,
+                false,
+                Map.of(),
+                () -> node.requests(RequestCode.CHECK_BROKERS) == 2);
 
-        assertThat(TidemarkMain.run(terminal, "brokers", "check", "--watch", "--server", node.address())).isZero();
+        assertThat(TidemarkMain.run(terminal, "brokers", "check", "--watch", "--server", node.address()))
+                .isZero();
 
         assertThat(out.toString().split("\u001b\\[2J", -1)).hasSize(3);
         assertThat(out.toString()).contains("\u001b[31mNOT COVERED\u001b[0m");

@@ -53,7 +53,7 @@ final class AdminCommits {
         // The source may have advanced since it was read, and a queue without an offset was reported as 0.
         if (!source.isEmpty()
                 && !source.equals(group)
- && session.hasRead(offset)
+                && session.hasRead(offset)
                 && offset <= Math.max(0, offset(RowNames.of(RowNames.topic(row), source), queueId))) {
             return session.continued(Kind.CLONE, group, cloneReason(source), singleton(position));
         }

@@ -56,7 +56,7 @@ final class AdminHooks {
     RemotingCommand consumeStats(Exchange exchange) throws Exception {
         RemotingCommand response = exchange.process();
         byte[] body = response == null ? null : response.getBody();
- session(exchange).inspected(exchange.field("consumerGroup"), body == null ? "" : new String(body, UTF_8));
+        session(exchange).inspected(exchange.field("consumerGroup"), body == null ? "" : new String(body, UTF_8));
         return response;
     }
 

@@ -121,7 +121,7 @@ final class AdminSession {
         expire();
         prepared = true;
         inspectedGroup = group;
- progress = response;
+        progress = response;
         activeNanos = nanoClock.getAsLong();
         if (command != null && command.kind == AdminCommand.Kind.CLONE) {
             end();
@@ -207,7 +207,7 @@ final class AdminSession {
         if (nanoClock.getAsLong() - activeNanos >= PAUSE_NANOS_MAX) {
             end();
             inspectedGroup = "";
- progress = "";
+            progress = "";
             lookUps.clear();
         }
     }

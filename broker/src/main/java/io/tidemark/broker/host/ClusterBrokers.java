@@ -1,20 +1,20 @@
 package io.tidemark.broker.host;
 
-import java.util.function.BooleanSupplier;
-import org.apache.rocketmq.broker.BrokerController;
+import io.tidemark.broker.sync.port.PluginLog;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import io.tidemark.broker.sync.port.PluginLog;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
-import java.util.Map;
-import org.apache.rocketmq.remoting.RemotingClient;
 
 /** Asks the name server for the brokers of this broker's RocketMQ cluster. It has a thread of its own, because that can block. */
 final class ClusterBrokers {
@@ -60,14 +60,15 @@ final class ClusterBrokers {
 
     private void refresh() {
         try {
-            RemotingClient client =
-                    (RemotingClient) ReflectiveAccess.field(ReflectiveAccess.get(controller, "getBrokerOuterAPI"), "remotingClient");
-            RemotingCommand response =
-                    client.invokeSync(null, RemotingCommand.createRequestCommand(GET_BROKER_CLUSTER_INFO, null), TIMEOUT_MILLIS);
+            RemotingClient client = (RemotingClient)
+                    ReflectiveAccess.field(ReflectiveAccess.get(controller, "getBrokerOuterAPI"), "remotingClient");
+            RemotingCommand response = client.invokeSync(
+                    null, RemotingCommand.createRequestCommand(GET_BROKER_CLUSTER_INFO, null), TIMEOUT_MILLIS);
             if (!Exchange.succeeded(response)) {
                 throw new IOException("the name server responded with " + response);
             }
-            Object info = RemotingSerializable.decode(response.getBody(), ReflectiveAccess.protocolClass("body.ClusterInfo"));
+            Object info =
+                    RemotingSerializable.decode(response.getBody(), ReflectiveAccess.protocolClass("body.ClusterInfo"));
             Collection<?> names = (Collection<?>) ((Map<?, ?>) ReflectiveAccess.get(info, "getClusterAddrTable"))
                     .get(controller.getBrokerConfig().getBrokerClusterName());
             others = (names == null ? Stream.empty() : names.stream())
@@ -78,8 +79,9 @@ final class ClusterBrokers {
             isFailing = false;
         } catch (Exception | LinkageError e) {
             if (!isFailing) {
-                logger.warn("cannot ask the name server for this cluster's brokers, so 'tidemark brokers check' may miss those"
-                        + " without the plug-in; retrying: " + e);
+                logger.warn(
+                        "cannot ask the name server for this cluster's brokers, so 'tidemark brokers check' may miss those"
+                                + " without the plug-in; retrying: " + e);
             }
             isFailing = true;
         }

@@ -1,9 +1,5 @@
 package io.tidemark.broker.host;
 
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.StringJoiner;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import io.tidemark.broker.lag.Subscriber;
@@ -16,12 +12,16 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Heartbeats {
     /** A keyword, which is group 1, or a string, a name, a number or an operator. */
-    private static final Pattern SQL_TOKEN = Pattern.compile("((?i:and|or|not|in|is|null|between|true|false)(?![\\w.$]))|(?:'[^']*')+|[\\w.$]+|<>|[<>]=|\\S");
+    private static final Pattern SQL_TOKEN = Pattern.compile(
+            "((?i:and|or|not|in|is|null|between|true|false)(?![\\w.$]))|(?:'[^']*')+|[\\w.$]+|<>|[<>]=|\\S");
 
     /** A connection's consumers, by group. */
     private static final AttributeKey<Map<String, Subscriber>> CONSUMERS = AttributeKey.valueOf("tidemark.consumers");
@@ -115,10 +116,11 @@ final class Heartbeats {
     static String filter(String type, String expression) {
         if (type.equals(SqlFilter.TYPE)) {
             StringJoiner tokens = new StringJoiner(" ", type + ": ", "");
- for (Matcher token = SQL_TOKEN.matcher(expression); token.find(); ) {
-   tokens.add(token.group(1) == null ? token.group() : token.group().toUpperCase(Locale.ROOT));
- }
- return tokens.toString();
+            for (Matcher token = SQL_TOKEN.matcher(expression); token.find(); ) {
+                tokens.add(
+                        token.group(1) == null ? token.group() : token.group().toUpperCase(Locale.ROOT));
+            }
+            return tokens.toString();
         }
         String tags = Arrays.stream(expression.split("\\|\\|"))
                 .map(String::trim)

@@ -1,12 +1,11 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.member.Neighbours;
-import java.nio.file.Path;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.lag.Reporter;
 import io.tidemark.broker.lag.SentResets;
 import io.tidemark.broker.member.KnownPeers;
 import io.tidemark.broker.member.MemberReporter;
+import io.tidemark.broker.member.Neighbours;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.ReplicatorThreads;
@@ -19,6 +18,7 @@ import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.TidemarkConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Locale;
 import java.util.Objects;
@@ -116,11 +116,7 @@ public final class Installation {
         RocketMqBroker broker = new RocketMqBroker(controller, table, version, mode, settings.flushIntervalMillis());
         Path store = Paths.get(controller.getMessageStoreConfig().getStorePathRootDir());
         ClusterGuard guard = new ClusterGuard(
-                settings,
-                brokerName,
-                broker::isOwnOrMasterAddress,
-                store.resolve("tidemark.cluster"),
-                logger::warn);
+                settings, brokerName, broker::isOwnOrMasterAddress, store.resolve("tidemark.cluster"), logger::warn);
         guard.start();
         Supplier<Tidemark> connections = () -> new TidemarkConnection(settings, brokerName, guard);
         if (settings.strict()) {

@@ -1,13 +1,13 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.wire.ClusterGuard;
-import io.tidemark.broker.settings.PluginSettings;
 import io.netty.channel.Channel;
 import io.tidemark.broker.lag.Subscriber;
 import io.tidemark.broker.member.CommitPace;
 import io.tidemark.broker.member.Coverage;
 import io.tidemark.broker.member.Gap;
+import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Uncovered;
 import java.util.ArrayList;
@@ -55,7 +55,12 @@ final class RocketMqCoverage implements Coverage {
 
     /** Must be called by the thread that initializes the broker: a proxy in local mode shows only in its stack. */
     RocketMqCoverage(
-            BrokerController controller, RocketMqBroker broker, RocketMqVersion version, Heartbeats heartbeats, PluginSettings settings, ClusterGuard guard) {
+            BrokerController controller,
+            RocketMqBroker broker,
+            RocketMqVersion version,
+            Heartbeats heartbeats,
+            PluginSettings settings,
+            ClusterGuard guard) {
         this.controller = controller;
         this.broker = broker;
         this.version = version;

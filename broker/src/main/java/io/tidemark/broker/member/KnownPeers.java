@@ -1,14 +1,8 @@
 package io.tidemark.broker.member;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.tidemark.broker.wire.MemberReport;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

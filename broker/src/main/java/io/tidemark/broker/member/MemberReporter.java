@@ -1,11 +1,11 @@
 package io.tidemark.broker.member;
 
-import io.tidemark.broker.wire.Retirements;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.MemberReport;
 import io.tidemark.broker.wire.MemberSink;
 import io.tidemark.broker.wire.RejectedException;
+import io.tidemark.broker.wire.Retirements;
 import io.tidemark.broker.wire.Uncovered;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -141,7 +141,8 @@ public final class MemberReporter {
                         forecast,
                         replication.link(),
                         peers.list(monotonicMillis.getAsLong()),
-                        uncovered(forecast), neighbours.next()));
+                        uncovered(forecast),
+                        neighbours.next()));
                 reported = forecast;
                 logged.clear();
                 neighbours.retire(retired.brokers);
@@ -192,7 +193,8 @@ public final class MemberReporter {
                         reported,
                         replication.link(),
                         Collections.emptyList(),
-                        Collections.emptyList(), Collections.emptyMap()));
+                        Collections.emptyList(),
+                        Collections.emptyMap()));
             } catch (IOException e) {
                 logOnce(e);
             }

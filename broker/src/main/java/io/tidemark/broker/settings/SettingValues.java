@@ -1,17 +1,16 @@
 package io.tidemark.broker.settings;
 
-import java.util.Arrays;
-import java.util.Map;
-import java.util.TreeMap;
 import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Properties;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,8 @@ final class SettingValues {
             }
         }
         for (String name : system.stringPropertyNames()) {
-            if (Setting.resemblesAny(name) && Arrays.stream(Setting.values()).noneMatch(setting -> setting.property.equals(name))) {
+            if (Setting.resemblesAny(name)
+                    && Arrays.stream(Setting.values()).noneMatch(setting -> setting.property.equals(name))) {
                 addMisspelt("-D", name, system.getProperty(name));
             }
         }

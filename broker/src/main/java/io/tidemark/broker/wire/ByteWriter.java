@@ -50,8 +50,4 @@ final class ByteWriter {
             bytes = Arrays.copyOf(bytes, 2 * (size + more));
         }
     }
-
-int size() {
- return size;
-}
 }

@@ -1,7 +1,7 @@
 package io.tidemark.broker.wire;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 
 /** What one member of a broker expects: a slave of its promotion, and a master of its restart. Immutable. */
 public final class Forecast {

@@ -37,7 +37,10 @@ final class NodeIdentity {
             throw new RejectedException("UNAVAILABLE", server + ": the node is starting, or has not joined a cluster");
         }
         return new NodeIdentity(
-                clusterId, member(json, "name"), !member(json, "leader").isEmpty(), json.indexOf(MEMBER) != json.lastIndexOf(MEMBER));
+                clusterId,
+                member(json, "name"),
+                !member(json, "leader").isEmpty(),
+                json.indexOf(MEMBER) != json.lastIndexOf(MEMBER));
     }
 
     /** Returns the first string with this name. The node's own members precede the nested ones, and need no escapes. */

@@ -1,6 +1,7 @@
 package io.tidemark.broker.wire;
 
 import java.util.List;
+
 /** A node's response to a member's report. Immutable. */
 public final class Retirements {
     /** The time since an operator retired the broker's lost members, or -1. */

@@ -1,14 +1,14 @@
 package io.tidemark.broker.wire;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
 import io.tidemark.broker.settings.PluginSettings;
 import java.io.IOException;
 import java.net.ProtocolException;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,9 +159,12 @@ public final class TidemarkConnection implements Tidemark, MemberSink {
     public Retirements reportMember(MemberReport report) throws IOException {
         // Nodes ignore a duplicate, so a silent node need not delay the report.
         return cluster.read(
-                () -> request(REPORT_MEMBER).body(report.toBytes()), response -> new Retirements(
-                response.number("retiredMillis"),
-                Arrays.stream(response.optionalText("retiredBrokers").split(",", -1)).filter(name -> !name.isEmpty()).collect(Collectors.toList())));
+                () -> request(REPORT_MEMBER).body(report.toBytes()),
+                response -> new Retirements(
+                        response.number("retiredMillis"),
+                        Arrays.stream(response.optionalText("retiredBrokers").split(",", -1))
+                                .filter(name -> !name.isEmpty())
+                                .collect(Collectors.toList())));
     }
 
     @Override

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AdminCommitsTest {
-    private static final String PROGRESS = "{{\"consumerOffset\":10,\"pullOffset\":4},{\"consumerOffset\":9},{\"consumerOffset\":0}}";
+    private static final String PROGRESS =
+            "{{\"consumerOffset\":10,\"pullOffset\":4},{\"consumerOffset\":9},{\"consumerOffset\":0}}";
 
     private long nanos;
     private final AdminSession session = new AdminSession("192.0.2.7", () -> nanos);

@@ -111,7 +111,13 @@ class HeartbeatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"TAG, 'B||A ||B', A || B", "TAG, '', *", "'', *, *", "SQL92, ' a >  1', SQL92: a > 1", "SQL92, n>=1 and order='a  b', SQL92: n >= 1 AND order = 'a  b'"})
+    @CsvSource({
+        "TAG, 'B||A ||B', A || B",
+        "TAG, '', *",
+        "'', *, *",
+        "SQL92, ' a >  1', SQL92: a > 1",
+        "SQL92, n>=1 and order='a  b', SQL92: n >= 1 AND order = 'a  b'"
+    })
     void equalFiltersHaveEqualTexts(String expressionType, String expression, String text) {
         assertThat(Heartbeats.filter(expressionType, expression)).isEqualTo(text);
     }

@@ -1,6 +1,5 @@
 package io.tidemark.broker.member;
 
-import io.tidemark.broker.wire.Retirements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.PluginLog;
@@ -8,6 +7,7 @@ import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.MemberReport.Identity;
 import io.tidemark.broker.wire.MemberSink;
 import io.tidemark.broker.wire.RejectedException;
+import io.tidemark.broker.wire.Retirements;
 import io.tidemark.broker.wire.Uncovered;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import java.io.IOException;
@@ -94,7 +94,17 @@ class MemberReporterTest {
     MemberReporterTest(@TempDir Path store) {
         Surroundings all = new Surroundings();
         Forecast forecast = new Forecast(
-                Forecast.Outcome.UNKNOWN, "starting", "x".repeat(2_000), "", "master", 7, -1, -1, -1, List.of(), Map.of("small", 1L, "large", 9L));
+                Forecast.Outcome.UNKNOWN,
+                "starting",
+                "x".repeat(2_000),
+                "",
+                "master",
+                7,
+                -1,
+                -1,
+                -1,
+                List.of(),
+                Map.of("small", 1L, "large", 9L));
         retiredFile = store.resolve("retired");
         reporter = new MemberReporter(
                 () -> "m:1",
@@ -103,7 +113,7 @@ class MemberReporterTest {
                 all,
                 all,
                 new KnownPeers(store.resolve("peers"), all::warn),
- new Neighbours(() -> List.of("b", "c"), retiredFile, all::warn),
+                new Neighbours(() -> List.of("b", "c"), retiredFile, all::warn),
                 all,
                 all);
     }
@@ -160,11 +170,14 @@ class MemberReporterTest {
                                 most,
                                 most,
                                 most,
-                                Collections.nCopies(99, name), many.stream().collect(Collectors.toMap(group -> group, group -> most))),
+                                Collections.nCopies(99, name),
+                                many.stream().collect(Collectors.toMap(group -> group, group -> most))),
                         name,
                         Collections.nCopies(99, new io.tidemark.broker.wire.MemberReport.Peer(name, true, most)),
                         Stream.of(Gap.values())
-                                .map(gap -> ofGroups.contains(gap) ? gap.foundIn(many, most) : gap == Gap.MISSPELT_SETTING ? gap.found("x".repeat(500)) : gap.found())
+                                .map(gap -> ofGroups.contains(gap)
+                                        ? gap.foundIn(many, most)
+                                        : gap == Gap.MISSPELT_SETTING ? gap.found("x".repeat(500)) : gap.found())
                                 .toList(),
                         new Neighbours(() -> List.copyOf(many), retiredFile, log::add).next())
                 .toBytes();
@@ -206,14 +219,17 @@ class MemberReporterTest {
 
         assertThat(sent.get(0).topGroups()).isEqualTo(Map.of("small", 1L, "large", 9L));
         assertThat(sent.get(0).neighbours()).isEqualTo(Map.of("b", false, "c", false));
-        assertThat(new Neighbours(() -> List.of("b", "c"), retiredFile, log::add).next()).isEqualTo(Map.of("b", false, "c", true));
+        assertThat(new Neighbours(() -> List.of("b", "c"), retiredFile, log::add).next())
+                .isEqualTo(Map.of("b", false, "c", true));
     }
 
     @Test
     void successiveReportsNameAllBrokersOfALargeCluster() {
-        List<String> names = IntStream.range(1_000, 1_500).mapToObj(i -> "broker-" + i).toList();
+        List<String> names =
+                IntStream.range(1_000, 1_500).mapToObj(i -> "broker-" + i).toList();
         Neighbours neighbours = new Neighbours(() -> names, retiredFile, log::add);
 
-        assertThat(IntStream.range(0, 7).mapToObj(i -> neighbours.next()).flatMap(some -> some.keySet().stream())).containsAll(names);
+        assertThat(IntStream.range(0, 7).mapToObj(i -> neighbours.next()).flatMap(some -> some.keySet().stream()))
+                .containsAll(names);
     }
 }

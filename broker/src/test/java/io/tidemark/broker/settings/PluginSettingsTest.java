@@ -174,13 +174,19 @@ class PluginSettingsTest {
     @ValueSource(strings = {"tidmarkMode=observe", "tidemarkMod=full", "tidemark.mode=observe", "tidemarkObserve=true"})
     void aMisspeltModeObservesUnlessTheModeIsSetToo(String line) throws IOException {
         assertThat(load(SERVERS, line).observes()).isTrue();
-        assertThat(load(SERVERS, line).warnings()).singleElement().asString().contains("tidemarkMode? The plug-in only observes");
+        assertThat(load(SERVERS, line).warnings())
+                .singleElement()
+                .asString()
+                .contains("tidemarkMode? The plug-in only observes");
         assertThat(load(SERVERS, line, "tidemarkMode=full").observes()).isFalse();
     }
 
     @Test
     void aWarningOmitsASecretThatLacksItsEqualsSign() throws IOException {
-        assertThat(load(SERVERS, "tidemarkSecretKeyhunter2").warnings()).asString().contains("tidemarkSecretKey...").doesNotContain("hunter2");
+        assertThat(load(SERVERS, "tidemarkSecretKeyhunter2").warnings())
+                .asString()
+                .contains("tidemarkSecretKey...")
+                .doesNotContain("hunter2");
     }
 
     @Test

@@ -64,8 +64,8 @@ class ClusterChoiceTest {
         for (int i = 0; i < words.length; i++) {
             char id = words[i].charAt(0);
             if (id != '-') {
-                NodeIdentity node =
-                        new NodeIdentity(String.valueOf(Character.toUpperCase(id)), "n" + i, Character.isUpperCase(id), true);
+                NodeIdentity node = new NodeIdentity(
+                        String.valueOf(Character.toUpperCase(id)), "n" + i, Character.isUpperCase(id), true);
                 votes.add(new Vote("s" + i, node, words[i].endsWith("*")));
             }
         }

@@ -1,6 +1,5 @@
 package io.tidemark.broker.wire;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -69,12 +69,14 @@ class GoldenFramesTest {
                         250,
                         600,
                         -1,
-                        List.of("caf\u00e9"), Map.of()),
+                        List.of("caf\u00e9"),
+                        Map.of()),
                 "10.0.0.2:40000",
                 List.of(
                         new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
                         new MemberReport.Peer("10.0.0.3:40001", false, 70)),
-                List.of(new Uncovered("late-commits", "Late.", "Commit.", Set.of("caf\u00e9"), 550)), Map.of());
+                List.of(new Uncovered("late-commits", "Late.", "Commit.", Set.of("caf\u00e9"), 550)),
+                Map.of());
 
         assertThat(((MemberSink) tidemark).reportMember(report).membersMillis).isEqualTo(-1);
         assertSent("member-request-uncovered");

@@ -1,7 +1,7 @@
 package io.tidemark.cli.broker;
 
-import io.tidemark.cli.connect.WatchOption;
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.connect.WatchOption;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.FreeText;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "Shows whether each broker's next failover is protected.",
             "The verdict is PROTECTED, UNPROTECTED or UNKNOWN, with a cause and a remedy."
                     + " A broker of the same RocketMQ cluster that has no plug-in is listed as not covered."
-+ " Exceptions name the progress that it does not cover."
+                    + " Exceptions name the progress that it does not cover."
                     + " The exit code is 0 if all brokers are protected, 5 if there is no such broker, and otherwise 1."
         },
         footerHeading = "%nExample:%n",
@@ -60,7 +60,8 @@ final class BrokersCheckCommand implements Callable<Integer> {
 
     @Option(
             names = "--allow-observing",
-            description = "Also accept a broker that observes correctly, and would be protected in full mode. This gates a pilot's rollout.")
+            description =
+                    "Also accept a broker that observes correctly, and would be protected in full mode. This gates a pilot's rollout.")
     private boolean allowObserving;
 
     @Mixin

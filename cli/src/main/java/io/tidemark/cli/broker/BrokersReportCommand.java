@@ -1,34 +1,34 @@
 package io.tidemark.cli.broker;
 
-import java.util.ArrayList;
-import io.tidemark.core.protocol.verdict.BrokerCheck;
-import java.util.concurrent.Callable;
-import io.tidemark.cli.plan.ChangePlan;
-import java.util.stream.Collectors;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
-import java.time.Duration;
-import io.tidemark.cli.time.Durations;
 import io.tidemark.cli.exit.ExitCode;
-import java.util.HashMap;
-import io.tidemark.client.HistoryQuery;
-import io.tidemark.client.HistoryResult;
-import java.io.IOException;
-import java.util.List;
-import picocli.CommandLine.Mixin;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
-import io.tidemark.cli.connect.Servers;
-import java.util.Set;
-import java.util.stream.Stream;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.time.Durations;
+import io.tidemark.client.HistoryEvent;
+import io.tidemark.client.HistoryQuery;
+import io.tidemark.client.HistoryResult;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.client.HistoryEvent;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code tidemark brokers report}. */
 @Command(
@@ -65,14 +65,21 @@ final class BrokersReportCommand implements Callable<Integer> {
             events = events(client, checks);
         }
         if (checks.isEmpty()) {
-            throw new CommandFailedException(ExitCode.NOT_FOUND, "no broker has attached or reported. 'tidemark brokers list' says what to do.");
+            throw new CommandFailedException(
+                    ExitCode.NOT_FOUND, "no broker has attached or reported. 'tidemark brokers list' says what to do.");
         }
         GainReport report = GainReport.of(checks, events);
         if (output.forPeople()) {
             printText(report, checks);
         } else if (output.format() == OutputFormat.json) {
-            try (RowPrinter rows = output.rows(terminal, List.of("periodMillis", "brokers", "topGroups", "noGain", "failovers"))) {
-                rows.row(report.periodMillis(), report.brokers(), report.topGroups(), report.noGain(), report.failovers());
+            try (RowPrinter rows =
+                    output.rows(terminal, List.of("periodMillis", "brokers", "topGroups", "noGain", "failovers"))) {
+                rows.row(
+                        report.periodMillis(),
+                        report.brokers(),
+                        report.topGroups(),
+                        report.noGain(),
+                        report.failovers());
             }
         } else {
             printBrokers(report);
@@ -88,7 +95,8 @@ final class BrokersReportCommand implements Callable<Integer> {
             for (BrokerCheck check : checks) {
                 if (!check.verdict().members().isEmpty()) {
                     String broker = check.verdict().broker();
-                    HistoryResult<HistoryEvent> result = client.history().events(HistoryQuery.ofBroker(broker).limit(EVENTS_MAX));
+                    HistoryResult<HistoryEvent> result = client.history()
+                            .events(HistoryQuery.ofBroker(broker).limit(EVENTS_MAX));
                     events.put(broker, result.items());
                     isWhole &= result.complete() && !result.truncated();
                 }
@@ -103,13 +111,22 @@ final class BrokersReportCommand implements Callable<Integer> {
     }
 
     private void printText(GainReport report, List<BrokerCheck> checks) throws IOException {
-        long covered = report.brokers().stream().filter(GainReport.Broker::covered).count();
-        long ready = report.brokers().stream().filter(GainReport.Broker::wouldBeProtected).count();
-        terminal.paragraph(0, "Covered: " + covered + " of " + ChangePlan.count(report.brokers().size(), "broker")
-                + ". Protected, or ready for the full mode: " + ready + "."
-                + (ready < checks.size() || checks.stream().flatMap(check -> check.uncovered().stream()).anyMatch(Uncovered::concernsSettings)
-                        ? " 'tidemark brokers check' names what to fix."
-                        : ""));
+        long covered =
+                report.brokers().stream().filter(GainReport.Broker::covered).count();
+        long ready = report.brokers().stream()
+                .filter(GainReport.Broker::wouldBeProtected)
+                .count();
+        terminal.paragraph(
+                0,
+                "Covered: " + covered + " of "
+                        + ChangePlan.count(report.brokers().size(), "broker")
+                        + ". Protected, or ready for the full mode: " + ready + "."
+                        + (ready < checks.size()
+                                        || checks.stream()
+                                                .flatMap(check -> check.uncovered().stream())
+                                                .anyMatch(Uncovered::concernsSettings)
+                                ? " 'tidemark brokers check' names what to fix."
+                                : ""));
         heading("Messages that one failover would repeat, without and with Tidemark, in the last "
                 + Durations.format(Duration.ofMillis(report.periodMillis())));
         printBrokers(report);
@@ -127,11 +144,13 @@ final class BrokersReportCommand implements Callable<Integer> {
             terminal.paragraph(2, covered < checks.size() ? "None on the covered brokers." : "None.");
         }
         printFailovers(report.failovers());
-        terminal.say("The repeats count consumers that restart or rebalance. A node starts its period again when it restarts.");
+        terminal.say(
+                "The repeats count consumers that restart or rebalance. A node starts its period again when it restarts.");
     }
 
     private void printBrokers(GainReport report) throws IOException {
-        List<String> columns = Stream.concat(Stream.of("broker", "verdict"), StakeCells.COLUMNS.stream()).toList();
+        List<String> columns = Stream.concat(Stream.of("broker", "verdict"), StakeCells.COLUMNS.stream())
+                .toList();
         try (RowPrinter rows = output.rows(terminal, columns)) {
             for (GainReport.Broker broker : report.brokers()) {
                 List<@Nullable Object> cells = new ArrayList<>(List.of(broker.broker(), broker.verdict()));
@@ -143,17 +162,26 @@ final class BrokersReportCommand implements Callable<Integer> {
 
     private static String groups(GainReport.NoGain each) {
         long more = each.groupCount() - each.groups().size();
-        return each.groups().isEmpty() ? each.kind() : String.join(", ", each.groups()) + (more > 0 ? " and " + more + " more" : "");
+        return each.groups().isEmpty()
+                ? each.kind()
+                : String.join(", ", each.groups()) + (more > 0 ? " and " + more + " more" : "");
     }
 
     private void printFailovers(List<GainReport.Failover> failovers) {
         heading("Failovers and restarts in the history");
-        failovers.stream().limit(FAILOVERS_SHOWN).forEach(each -> terminal.paragraph(
-                2,
-                each.time() + " " + each.broker()
-                        + (each.event().equals("restart") ? " restarted at " : " failed over from " + each.from() + " to ") + each.to() + "; "
-                        + avoided(List.of(each), each.outcome().equals("observed"))
-                        + (Set.of("protected", "observed").contains(each.outcome()) ? "." : " (" + each.outcome() + "; see 'tidemark brokers history').")));
+        failovers.stream()
+                .limit(FAILOVERS_SHOWN)
+                .forEach(each -> terminal.paragraph(
+                        2,
+                        each.time() + " " + each.broker()
+                                + (each.event().equals("restart")
+                                        ? " restarted at "
+                                        : " failed over from " + each.from() + " to ")
+                                + each.to() + "; "
+                                + avoided(List.of(each), each.outcome().equals("observed"))
+                                + (Set.of("protected", "observed").contains(each.outcome())
+                                        ? "."
+                                        : " (" + each.outcome() + "; see 'tidemark brokers history').")));
         if (failovers.isEmpty()) {
             terminal.paragraph(2, "None.");
         }
@@ -161,14 +189,25 @@ final class BrokersReportCommand implements Callable<Integer> {
                 .collect(Collectors.partitioningBy(each -> each.outcome().equals("observed")))
                 .forEach((observed, some) -> {
                     if (some.size() > 1) {
-                        terminal.paragraph(2, "In all " + some.size() + (observed ? " that were observed: " : " in full mode: ") + avoided(some, observed) + ".");
+                        terminal.paragraph(
+                                2,
+                                "In all " + some.size() + (observed ? " that were observed: " : " in full mode: ")
+                                        + avoided(some, observed) + ".");
                     }
                 });
     }
 
     private static String avoided(List<GainReport.Failover> failovers, boolean observed) {
-        return ChangePlan.count(failovers.stream().mapToLong(GainReport.Failover::repeatsAvoided).sum(), "repeat") + " and "
-                + ChangePlan.count(failovers.stream().mapToLong(GainReport.Failover::skipsAvoided).sum(), "skip")
+        return ChangePlan.count(
+                        failovers.stream()
+                                .mapToLong(GainReport.Failover::repeatsAvoided)
+                                .sum(),
+                        "repeat") + " and "
+                + ChangePlan.count(
+                        failovers.stream()
+                                .mapToLong(GainReport.Failover::skipsAvoided)
+                                .sum(),
+                        "skip")
                 + (observed ? " would have been avoided" : " avoided");
     }
 

@@ -1,6 +1,5 @@
 package io.tidemark.cli.broker;
 
-import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -10,6 +9,7 @@ import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.ReasonOption;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import java.io.IOException;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.tidemark.cli.broker;
 
-import java.util.ArrayList;
+import io.tidemark.client.HistoryEvent;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import io.tidemark.core.protocol.verdict.FailoverNote;
+import io.tidemark.core.protocol.verdict.Stake;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.tidemark.core.protocol.verdict.Stake;
-import java.util.stream.Stream;
-import io.tidemark.client.HistoryEvent;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What Tidemark gains on a site, from the brokers' checks and their history. The components are the JSON fields.
@@ -21,11 +21,17 @@ import java.util.Map;
  * @param topGroups the groups with the highest means, each on one broker
  * @param failovers newest first
  */
-record GainReport(long periodMillis, List<Broker> brokers, List<Group> topGroups, List<NoGain> noGain, List<Failover> failovers) {
+record GainReport(
+        long periodMillis, List<Broker> brokers, List<Group> topGroups, List<NoGain> noGain, List<Failover> failovers) {
     private static final int GROUPS_MAX = 10;
 
     /** @param covered whether it has the plug-in */
-    record Broker(String broker, String verdict, boolean covered, boolean wouldBeProtected, @Nullable Stake stake) {}
+    record Broker(
+            String broker,
+            String verdict,
+            boolean covered,
+            boolean wouldBeProtected,
+            @Nullable Stake stake) {}
 
     record Group(String group, String broker, long mean, long peak) {}
 
@@ -33,7 +39,15 @@ record GainReport(long periodMillis, List<Broker> brokers, List<Group> topGroups
     record NoGain(String broker, String kind, List<String> groups, long groupCount, String why) {}
 
     /** @param outcome "observed" if the figures are what the full mode would have avoided */
-    record Failover(String time, String broker, String event, String from, String to, String outcome, long repeatsAvoided, long skipsAvoided) {}
+    record Failover(
+            String time,
+            String broker,
+            String event,
+            String from,
+            String to,
+            String outcome,
+            long repeatsAvoided,
+            long skipsAvoided) {}
 
     /** @param events the brokers' events, newest first */
     static GainReport of(List<BrokerCheck> checks, Map<String, List<HistoryEvent>> events) {
@@ -43,13 +57,18 @@ record GainReport(long periodMillis, List<Broker> brokers, List<Group> topGroups
             Stake stake = check.stake();
             if (stake != null) {
                 periodMillis = Math.max(periodMillis, stake.periodMillis());
-                stake.groups().forEach(group -> groups.add(new Group(group.group(), check.verdict().broker(), group.mean(), group.peak())));
+                stake.groups()
+                        .forEach(group -> groups.add(
+                                new Group(group.group(), check.verdict().broker(), group.mean(), group.peak())));
             }
         }
         return new GainReport(
                 periodMillis,
                 checks.stream().map(GainReport::broker).toList(),
-                groups.stream().sorted(Comparator.comparingLong(group -> -group.mean())).limit(GROUPS_MAX).toList(),
+                groups.stream()
+                        .sorted(Comparator.comparingLong(group -> -group.mean()))
+                        .limit(GROUPS_MAX)
+                        .toList(),
                 checks.stream().flatMap(GainReport::noGain).toList(),
                 events.entrySet().stream()
                         .flatMap(broker -> failovers(broker.getKey(), broker.getValue()).stream())
@@ -60,7 +79,11 @@ record GainReport(long periodMillis, List<Broker> brokers, List<Group> topGroups
     private static Broker broker(BrokerCheck check) {
         BrokerVerdict verdict = check.verdict();
         return new Broker(
-                verdict.broker(), VerdictRows.word(check), !verdict.kind().equals(BrokerCheck.NOT_COVERED), check.wouldBeProtected(), check.stake());
+                verdict.broker(),
+                VerdictRows.word(check),
+                !verdict.kind().equals(BrokerCheck.NOT_COVERED),
+                check.wouldBeProtected(),
+                check.stake());
     }
 
     private static Stream<NoGain> noGain(BrokerCheck check) {
@@ -69,10 +92,20 @@ record GainReport(long periodMillis, List<Broker> brokers, List<Group> topGroups
         return Stream.concat(
                 skipped.isEmpty()
                         ? Stream.empty()
-                        : Stream.of(new NoGain(broker, "not-storable", skipped, skipped.size(), "Tidemark cannot store their positions.")),
+                        : Stream.of(new NoGain(
+                                broker,
+                                "not-storable",
+                                skipped,
+                                skipped.size(),
+                                "Tidemark cannot store their positions.")),
                 check.uncovered().stream()
                         .filter(each -> !each.concernsSettings())
-                        .map(each -> new NoGain(broker, each.kind(), each.groups(), each.groupCount(), each.description() + " " + each.remedy())));
+                        .map(each -> new NoGain(
+                                broker,
+                                each.kind(),
+                                each.groups(),
+                                each.groupCount(),
+                                each.description() + " " + each.remedy())));
     }
 
     /** The notes about surviving consumers follow their failover, so they come before it in these events. */
@@ -85,7 +118,15 @@ record GainReport(long periodMillis, List<Broker> brokers, List<Group> topGroups
                 if (!note.event().isEmpty()) {
                     skipsByMaster.remove(note.master());
                     String time = event.time().truncatedTo(ChronoUnit.SECONDS).toString();
-                    found.add(new Failover(time, broker, note.event(), note.from(), note.master(), note.outcome(), note.repeats(), skips));
+                    found.add(new Failover(
+                            time,
+                            broker,
+                            note.event(),
+                            note.from(),
+                            note.master(),
+                            note.outcome(),
+                            note.repeats(),
+                            skips));
                 }
             });
         }

@@ -1,14 +1,14 @@
 package io.tidemark.cli.broker;
 
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.core.protocol.verdict.Uncovered;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Words the exceptions to a verdict, for text and CSV. */
 final class UncoveredText {
@@ -21,7 +21,8 @@ final class UncoveredText {
         return Arrays.<@Nullable Object>asList(
                 join(uncovered, Uncovered::kind, "; "),
                 uncovered.stream().allMatch(each -> each.repeats() >= 0)
-                        ? (Long) uncovered.stream().mapToLong(Uncovered::repeats).sum()
+                        ? (Long)
+                                uncovered.stream().mapToLong(Uncovered::repeats).sum()
                         : null,
                 join(uncovered, each -> describe(each) + " Remedy: " + each.remedy(), " | "));
     }

@@ -1,21 +1,20 @@
 package io.tidemark.cli.broker;
 
-import java.time.Duration;
-import io.tidemark.cli.time.Durations;
-import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.time.Durations;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.BrokerVerdict.Member;
+import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import java.io.IOException;
-import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -57,7 +56,8 @@ final class VerdictRows {
                         "The repeats count consumers that restart or rebalance. A consumer that keeps its queues continues from its own memory.");
             }
         } else if (output.format() == OutputFormat.json) {
-            try (RowPrinter rows = output.rows(terminal, columns(List.of("members"), List.of("uncovered", "wouldBeProtected", "stake")))) {
+            try (RowPrinter rows = output.rows(
+                    terminal, columns(List.of("members"), List.of("uncovered", "wouldBeProtected", "stake")))) {
                 for (BrokerCheck check : brokers) {
                     BrokerVerdict broker = check.verdict();
                     List<@Nullable Object> cells = cells(broker, broker.skippedGroups(), Long::valueOf);
@@ -82,7 +82,9 @@ final class VerdictRows {
     }
 
     private static void printCsv(Terminal terminal, OutputOption output, List<BrokerCheck> brokers) throws IOException {
-        List<String> more = Stream.of(UncoveredText.COLUMNS, List.of("wouldBeProtected"), StakeCells.COLUMNS).flatMap(List::stream).toList();
+        List<String> more = Stream.of(UncoveredText.COLUMNS, List.of("wouldBeProtected"), StakeCells.COLUMNS)
+                .flatMap(List::stream)
+                .toList();
         try (RowPrinter rows = output.rows(terminal, columns(MEMBER_COLUMNS, more))) {
             for (BrokerCheck check : brokers) {
                 BrokerVerdict broker = check.verdict();
@@ -91,7 +93,9 @@ final class VerdictRows {
                         : broker.members().stream().map(VerdictRows::cells).toList();
                 for (List<@Nullable Object> member : members) {
                     List<@Nullable Object> cells = cells(
-                            broker, new FreeText(String.join("; ", broker.skippedGroups())), repeats -> repeats < 0 ? null : (Long) repeats);
+                            broker,
+                            new FreeText(String.join("; ", broker.skippedGroups())),
+                            repeats -> repeats < 0 ? null : (Long) repeats);
                     cells.addAll(member);
                     cells.addAll(UncoveredText.cells(check.uncovered()));
                     cells.add(check.wouldBeProtected());
@@ -107,27 +111,36 @@ final class VerdictRows {
         if (check.verdict().kind().equals(BrokerCheck.NOT_COVERED)) {
             return "NOT COVERED";
         }
-        return check.wouldBeProtected() && check.verdict().verdict() != Verdict.PROTECTED ? "OBSERVING" : check.verdict().verdict().name();
+        return check.wouldBeProtected() && check.verdict().verdict() != Verdict.PROTECTED
+                ? "OBSERVING"
+                : check.verdict().verdict().name();
     }
 
     private static void printText(Terminal terminal, BrokerCheck check) {
         BrokerVerdict broker = check.verdict();
         List<Uncovered> uncovered = check.uncovered();
-        terminal.out().println(new FreeText(broker.broker()) + ": " + terminal.coloured(word(check))
-                + (word(check).equals("OBSERVING") ? " (UNPROTECTED until it runs in full mode)" : "")
-                + (uncovered.isEmpty() ? "" : ", with " + ChangePlan.count(uncovered.size(), "exception")));
+        terminal.out()
+                .println(new FreeText(broker.broker()) + ": " + terminal.coloured(word(check))
+                        + (word(check).equals("OBSERVING") ? " (UNPROTECTED until it runs in full mode)" : "")
+                        + (uncovered.isEmpty() ? "" : ", with " + ChangePlan.count(uncovered.size(), "exception")));
         printCause(terminal, broker.cause(), broker.remedy());
         for (Member member : broker.members()) {
-            if (member.verdict() != Verdict.PROTECTED && !broker.cause().startsWith(member.cause()) && !member.kind().equals("observing")) {
+            if (member.verdict() != Verdict.PROTECTED
+                    && !broker.cause().startsWith(member.cause())
+                    && !member.kind().equals("observing")) {
                 printCause(terminal, member.cause(), member.remedy());
             }
         }
         if (!broker.skippedGroups().isEmpty()) {
-            terminal.paragraph(2, "Groups that Tidemark cannot store, and does not protect: " + String.join(", ", broker.skippedGroups()));
+            terminal.paragraph(
+                    2,
+                    "Groups that Tidemark cannot store, and does not protect: "
+                            + String.join(", ", broker.skippedGroups()));
         }
         printRepeats(terminal, check);
         for (Uncovered each : uncovered) {
-            terminal.paragraph(2, (each.concernsSettings() ? "Risk: " : "Not covered: ") + UncoveredText.describe(each));
+            terminal.paragraph(
+                    2, (each.concernsSettings() ? "Risk: " : "Not covered: ") + UncoveredText.describe(each));
             terminal.paragraph(4, "Remedy: " + each.remedy());
         }
     }
@@ -135,28 +148,36 @@ final class VerdictRows {
     private static void printRepeats(Terminal terminal, BrokerCheck check) {
         BrokerVerdict broker = check.verdict();
         Stake stake = check.stake();
-        String mode = broker.members().stream().anyMatch(member -> member.mode().equals("observe")) ? " (with tidemarkMode=full)" : "";
+        String mode = broker.members().stream().anyMatch(member -> member.mode().equals("observe"))
+                ? " (with tidemarkMode=full)"
+                : "";
         if (stake != null) {
-            terminal.paragraph(2, String.format(
-                    Locale.ROOT,
-                    "In the last %s, a %s would have repeated a mean of %s and a peak of %,d without Tidemark. With it%s, the mean is %,d and the peak %,d.",
-                    Durations.format(Duration.ofMillis(stake.periodMillis())),
-                    broker.judgedBy(),
-                    ChangePlan.count(stake.meanWithout(), "message"),
-                    stake.peakWithout(),
-                    mode,
-                    stake.meanWith(),
-                    stake.peakWith()));
+            terminal.paragraph(
+                    2,
+                    String.format(
+                            Locale.ROOT,
+                            "In the last %s, a %s would have repeated a mean of %s and a peak of %,d without Tidemark. With it%s, the mean is %,d and the peak %,d.",
+                            Durations.format(Duration.ofMillis(stake.periodMillis())),
+                            broker.judgedBy(),
+                            ChangePlan.count(stake.meanWithout(), "message"),
+                            stake.peakWithout(),
+                            mode,
+                            stake.meanWith(),
+                            stake.peakWith()));
         }
         if (hasFigure(broker)) {
-            terminal.paragraph(2, String.format(
-                    Locale.ROOT,
-                    "A %s now would repeat about %s without Tidemark, and %,d with it%s%s.",
-                    broker.judgedBy(),
-                    ChangePlan.count(broker.repeatsWithout(), "message"),
-                    broker.repeatsWith(),
-                    mode,
-                    UncoveredText.besideFigure(check.uncovered().stream().filter(each -> !each.concernsSettings()).toList())));
+            terminal.paragraph(
+                    2,
+                    String.format(
+                            Locale.ROOT,
+                            "A %s now would repeat about %s without Tidemark, and %,d with it%s%s.",
+                            broker.judgedBy(),
+                            ChangePlan.count(broker.repeatsWithout(), "message"),
+                            broker.repeatsWith(),
+                            mode,
+                            UncoveredText.besideFigure(check.uncovered().stream()
+                                    .filter(each -> !each.concernsSettings())
+                                    .toList())));
         }
     }
 
@@ -177,7 +198,8 @@ final class VerdictRows {
                 .toList();
     }
 
-    private static List<@Nullable Object> cells(BrokerVerdict broker, Object skippedGroups, LongFunction<@Nullable Long> repeats) {
+    private static List<@Nullable Object> cells(
+            BrokerVerdict broker, Object skippedGroups, LongFunction<@Nullable Long> repeats) {
         return new ArrayList<>(Arrays.<@Nullable Object>asList(
                 broker.broker(),
                 broker.verdict().name(),

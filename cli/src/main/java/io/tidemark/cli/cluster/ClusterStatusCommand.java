@@ -1,13 +1,12 @@
 package io.tidemark.cli.cluster;
 
-import io.tidemark.cli.plan.ChangePlan;
-import java.util.regex.Pattern;
 import io.tidemark.cli.connect.EnvironmentDefaults;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.client.ClusterReport;
 import io.tidemark.client.ClusterStatus;
 import io.tidemark.client.NodeReport;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,9 +90,11 @@ final class ClusterStatusCommand implements Callable<Integer> {
     }
 
     private String whyNoLeader(ClusterStatus cluster) {
-        long late = cluster.nodes().stream().filter(ClusterStatusCommand::isLate).count();
+        long late =
+                cluster.nodes().stream().filter(ClusterStatusCommand::isLate).count();
         if (late > 0) {
-            return "no leader has responded, and " + ChangePlan.count(late, "node") + " did not respond in time. A node on an overloaded"
+            return "no leader has responded, and " + ChangePlan.count(late, "node")
+                    + " did not respond in time. A node on an overloaded"
                     + " host may still be running. Try again, or raise --answer-timeout.";
         } else if (cluster.nodes().stream().anyMatch(node -> node.status().isPresent())) {
             return "there is no leader: nothing can be committed until a majority of the voters is running.";
@@ -100,7 +102,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
         return "no node reported its status, for the reasons above."
                 + (servers.areNamed(terminal)
                         ? ""
-                        : " Specify the cluster with --server, or with " + EnvironmentDefaults.SERVERS_VARIABLE + " in the environment.");
+                        : " Specify the cluster with --server, or with " + EnvironmentDefaults.SERVERS_VARIABLE
+                                + " in the environment.");
     }
 
     /** Whether a request timed out. A host rejects the connection to a node that has ended at once. */

@@ -1,10 +1,9 @@
 package io.tidemark.cli.connect;
 
-import java.util.Map;
-import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.exit.FileFailure;
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.ClusterReport;
 import io.tidemark.client.ClusterStatus;
 import io.tidemark.client.Credentials;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -114,22 +114,29 @@ public final class Servers {
     /** Returns whether the user has named the nodes, in an option or in the environment. */
     public boolean areNamed(Terminal terminal) {
         return command.commandLine().getParseResult().hasMatchedOption(EnvironmentDefaults.SERVER_OPTION)
-                || !terminal.environment().getOrDefault(EnvironmentDefaults.SERVERS_VARIABLE, "").isBlank();
+                || !terminal.environment()
+                        .getOrDefault(EnvironmentDefaults.SERVERS_VARIABLE, "")
+                        .isBlank();
     }
 
     /** Lists a command's own options for its help, and then those of the connection. */
     public static String optionList(Help help) {
         Map<Boolean, List<OptionSpec>> options = help.commandSpec().options().stream()
                 .filter(option -> !option.hidden())
-                .collect(Collectors.partitioningBy(option -> isOfConnection(option.longestName()) || option.longestName().equals(ANSWER_TIMEOUT)));
+                .collect(Collectors.partitioningBy(option -> isOfConnection(option.longestName())
+                        || option.longestName().equals(ANSWER_TIMEOUT)));
         List<OptionSpec> connection = options.getOrDefault(true, List.of());
         return help.optionListExcludingGroups(options.getOrDefault(false, List.of()))
                 + help.optionListGroupSections()
-                + (connection.isEmpty() ? "" : help.createHeading("%nConnection options:%n") + help.optionListExcludingGroups(connection));
+                + (connection.isEmpty()
+                        ? ""
+                        : help.createHeading("%nConnection options:%n") + help.optionListExcludingGroups(connection));
     }
 
     private static boolean isOfConnection(String option) {
-        return option.equals(EnvironmentDefaults.SERVER_OPTION) || TlsArguments.VARIABLES.containsKey(option) || AccountArguments.VARIABLES.containsKey(option);
+        return option.equals(EnvironmentDefaults.SERVER_OPTION)
+                || TlsArguments.VARIABLES.containsKey(option)
+                || AccountArguments.VARIABLES.containsKey(option);
     }
 
     /** Returns the timeout for one response. */

@@ -1,15 +1,15 @@
 package io.tidemark.cli.connect;
 
-import io.tidemark.client.BusyException;
-import java.time.temporal.ChronoUnit;
 import io.tidemark.cli.exit.CommandFailedException;
-import java.time.Duration;
 import io.tidemark.cli.exit.ExitCode;
-import java.io.IOException;
-import java.time.Instant;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.BusyException;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.UnavailableException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import picocli.CommandLine.Option;
 
 /** The option that repeats a command's output until it is interrupted. */
@@ -33,7 +33,8 @@ public final class WatchOption {
     }
 
     /** Shows a result once, or with {@code --watch} until the output's reader exits. A watch outlasts an outage. */
-    public int show(Terminal terminal, Look look) throws TidemarkException, CommandFailedException, IOException, InterruptedException {
+    public int show(Terminal terminal, Look look)
+            throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         if (!watch) {
             return look.read().print();
         }

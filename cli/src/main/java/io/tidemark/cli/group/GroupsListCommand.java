@@ -1,8 +1,8 @@
 package io.tidemark.cli.group;
 
-import io.tidemark.cli.exit.CommandFailedException;
-import io.tidemark.cli.connect.WatchOption;
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.connect.WatchOption;
+import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;

@@ -1,9 +1,9 @@
 package io.tidemark.cli.history;
 
-import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.client.History;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.HistoryQuery;

@@ -1,6 +1,5 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -12,6 +11,7 @@ import io.tidemark.cli.plan.BatchedCommits;
 import io.tidemark.cli.plan.Batches;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.GroupSelection;
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.QueueBounds;

@@ -1,6 +1,5 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.bookmark.SavedPositions;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
@@ -11,6 +10,7 @@ import io.tidemark.cli.history.DeletedTopics;
 import io.tidemark.cli.history.PastOffsets;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;

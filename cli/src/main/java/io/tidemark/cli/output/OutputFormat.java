@@ -1,7 +1,6 @@
 package io.tidemark.cli.output;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.List;
 
 /** The output format. Column names are the JSON field names, and a table derives its headings from them. */

@@ -11,7 +11,8 @@ public final class OutputOption {
             names = {"-o", "--output"},
             defaultValue = "table",
             paramLabel = "FORMAT",
-            description = "table, wide (a table with all columns), json or csv. Field names in json and csv are stable. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "table, wide (a table with all columns), json or csv. Field names in json and csv are stable. Default: ${DEFAULT-VALUE}.")
     private OutputFormat format = OutputFormat.table;
 
     public OutputFormat format() {

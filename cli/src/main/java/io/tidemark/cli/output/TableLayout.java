@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.ToIntFunction;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /** The headings of a table's columns, and which of them it shows in which order. Columns are known by their JSON names. */
 final class TableLayout {
@@ -24,15 +24,43 @@ final class TableLayout {
     private static final int SENTENCE_WIDTH_MIN = 28;
 
     /** The columns that say what a row is about. A status follows those with which a table begins. */
-    private static final Set<String> SUBJECTS = Set.of("broker", "topic", "group", "queueId", "name", "role", "address");
+    private static final Set<String> SUBJECTS =
+            Set.of("broker", "topic", "group", "queueId", "name", "role", "address");
 
     private static final Set<String> EARLY = Set.of("status", "lag", "lagTime", "memberVerdict");
 
     /** The columns that a table can do without, least useful first. */
     private static final List<String> DISPENSABLE = List.of(
-            "committed", "token", "acting", "backwards", "brokers", "topics", "tableHash", "subject", "undoes", "epoch", "writtenBy",
-            "clusterId", "bytes", "written", "moved", "address", "term", "account", "unseenChanges", "queueEnd", "positions",
-            "version", "deadLetters", "rocketMqVersion", "pluginVersion", "client", "time", "held", "applied", "lagTime");
+            "committed",
+            "token",
+            "acting",
+            "backwards",
+            "brokers",
+            "topics",
+            "tableHash",
+            "subject",
+            "undoes",
+            "epoch",
+            "writtenBy",
+            "clusterId",
+            "bytes",
+            "written",
+            "moved",
+            "address",
+            "term",
+            "account",
+            "unseenChanges",
+            "queueEnd",
+            "positions",
+            "version",
+            "deadLetters",
+            "rocketMqVersion",
+            "pluginVersion",
+            "client",
+            "time",
+            "held",
+            "applied",
+            "lagTime");
 
     private static final Map<String, String> HEADINGS = Map.of(
             "rocketMqVersion", "ROCKETMQ",
@@ -46,15 +74,17 @@ final class TableLayout {
     /** {@code queueId} becomes {@code QUEUE ID}. A table shows milliseconds with their unit, so headings have none. */
     static String heading(String column) {
         return HEADINGS.getOrDefault(
-                column, column.replaceFirst("Millis$", "").replaceAll("([A-Z])", " $1").toUpperCase(Locale.ROOT));
+                column,
+                column.replaceFirst("Millis$", "").replaceAll("([A-Z])", " $1").toUpperCase(Locale.ROOT));
     }
 
     /** Returns the columns with the status early, and the sentences last. */
     static List<String> ordered(List<String> columns) {
         long subjects = columns.stream().takeWhile(SUBJECTS::contains).count();
         return columns.stream()
-                .sorted(Comparator.comparingInt(column ->
-                        columns.indexOf(column) < subjects ? 0 : EARLY.contains(column) ? 1 : SENTENCES.contains(column) ? 3 : 2))
+                .sorted(Comparator.comparingInt(column -> columns.indexOf(column) < subjects
+                        ? 0
+                        : EARLY.contains(column) ? 1 : SENTENCES.contains(column) ? 3 : 2))
                 .toList();
     }
 
@@ -65,11 +95,15 @@ final class TableLayout {
      */
     static List<String> fitting(List<String> columns, ToIntFunction<String> width, List<String> redundant) {
         List<String> shown = new ArrayList<>(columns);
-        for (String column : Stream.concat(redundant.stream(), DISPENSABLE.stream()).toList()) {
+        for (String column :
+                Stream.concat(redundant.stream(), DISPENSABLE.stream()).toList()) {
             int total = shown.stream()
-                    .mapToInt(each -> Math.min(width.applyAsInt(each), SENTENCES.contains(each) ? SENTENCE_WIDTH_MIN : WIDTH_MAX) + GAP.length())
+                    .mapToInt(each ->
+                            Math.min(width.applyAsInt(each), SENTENCES.contains(each) ? SENTENCE_WIDTH_MIN : WIDTH_MAX)
+                                    + GAP.length())
                     .sum();
-            if (total - GAP.length() > WIDTH_MAX && !(SUBJECTS.contains(column) && !redundant.contains(column) && columns.indexOf(column) < 2)) {
+            if (total - GAP.length() > WIDTH_MAX
+                    && !(SUBJECTS.contains(column) && !redundant.contains(column) && columns.indexOf(column) < 2)) {
                 shown.remove(column);
             }
         }

@@ -41,12 +41,15 @@ public record Terminal(
 
     /** Returns a status for standard output: in its colour on a terminal, unless the environment turns colour off. */
     public String coloured(String status) {
-        boolean hasColour = outIsTerminal && environment.getOrDefault("NO_COLOR", "").isEmpty() && !"dumb".equals(environment.get("TERM"));
+        boolean hasColour = outIsTerminal
+                && environment.getOrDefault("NO_COLOR", "").isEmpty()
+                && !"dumb".equals(environment.get("TERM"));
         return hasColour ? StatusColour.apply(status) : status;
     }
 
     /** Prints indented sentences to standard output, in lines no wider than a table. Escapes what {@link #say} does. */
     public void paragraph(int indent, String text) {
-        TableLayout.wrapped(new FreeText(text).toString(), TableLayout.WIDTH_MAX - indent).forEach(line -> out.println(" ".repeat(indent) + line));
+        TableLayout.wrapped(new FreeText(text).toString(), TableLayout.WIDTH_MAX - indent)
+                .forEach(line -> out.println(" ".repeat(indent) + line));
     }
 }

@@ -1,16 +1,16 @@
 package io.tidemark.cli.output;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.time.Duration;
 import io.tidemark.cli.time.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Prints a text table in a {@link TableLayout}. Each column is as wide as its widest cell, and numbers are right-aligned. */
 final class TextTable implements RowPrinter {
@@ -82,8 +82,11 @@ final class TextTable implements RowPrinter {
     private List<String> redundant() {
         return columns.stream()
                 .filter(column -> {
-                    Set<String> values = rows.stream().map(row -> row.getOrDefault(column, "")).collect(Collectors.toSet());
-                    boolean isContext = columns.indexOf(column) > 0 && (column.equals("group") || column.equals("revision"));
+                    Set<String> values = rows.stream()
+                            .map(row -> row.getOrDefault(column, ""))
+                            .collect(Collectors.toSet());
+                    boolean isContext =
+                            columns.indexOf(column) > 0 && (column.equals("group") || column.equals("revision"));
                     return isContext && values.size() == 1;
                 })
                 .toList();
@@ -104,7 +107,8 @@ final class TextTable implements RowPrinter {
                 line.append(String.join(lineBreak, TableLayout.wrapped(cell, TableLayout.WIDTH_MAX - indent)));
             } else {
                 String text = TableLayout.STATUSES.contains(column) ? terminal.coloured(cell) : cell;
-                line.append(texts.contains(column) ? text + padding : padding + text).append(TableLayout.GAP);
+                line.append(texts.contains(column) ? text + padding : padding + text)
+                        .append(TableLayout.GAP);
             }
             indent += width(column) + TableLayout.GAP.length();
         }

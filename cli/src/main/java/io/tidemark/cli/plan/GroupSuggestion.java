@@ -1,12 +1,13 @@
 package io.tidemark.cli.plan;
 
-import io.tidemark.client.GroupSummary;
-import java.util.List;
-import io.tidemark.core.spelling.NearestName;
-import io.tidemark.client.NoPermissionException;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.GroupSummary;
+import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.core.spelling.NearestName;
+import java.util.List;
+
 /** Suggests the group that a mistyped name probably means. */
 public final class GroupSuggestion {
     private GroupSuggestion() {}

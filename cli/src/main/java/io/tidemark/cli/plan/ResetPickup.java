@@ -10,7 +10,6 @@ import io.tidemark.core.offset.RowKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -79,7 +78,9 @@ public final class ResetPickup {
             client.lag().group(group).stream()
                     .flatMap(found -> found.positions().stream())
                     .filter(position -> position.held() && keys.contains(position.key()))
-                    .filter(position -> position.consumers().map(online -> online > 0).orElse(position.clientAddress().isPresent()))
+                    .filter(position -> position.consumers()
+                            .map(online -> online > 0)
+                            .orElse(position.clientAddress().isPresent()))
                     .forEach(waiting::add);
         }
         return waiting;

@@ -1,12 +1,12 @@
 package io.tidemark.cli.output;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class OutputFormatTest {
@@ -62,7 +62,7 @@ class OutputFormatTest {
         return out.toString();
     }
 
-private static Terminal terminal(StringWriter out) {
- return new Terminal(new PrintWriter(out, true), new PrintWriter(new StringWriter()), false, Map.of());
-}
+    private static Terminal terminal(StringWriter out) {
+        return new Terminal(new PrintWriter(out, true), new PrintWriter(new StringWriter()), false, Map.of());
+    }
 }

@@ -1,18 +1,18 @@
 package io.tidemark.scenarios.lag;
 
-import java.util.concurrent.atomic.AtomicLong;
+import static io.tidemark.scenarios.run.Report.requireEqual;
+
+import io.tidemark.core.protocol.verdict.Stake;
+import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
-import java.nio.file.Files;
-import java.io.IOException;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
-import io.tidemark.core.protocol.verdict.Stake;
-import static io.tidemark.scenarios.run.Report.requireEqual;
-
-import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Tidemark;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A pilot on one of two brokers, whose operator misspells the mode's key and lists only one node. */
 final class PilotScenario implements Scenario {
@@ -31,7 +31,8 @@ final class PilotScenario implements Scenario {
         stage.start(3);
         Broker observer = broker(stage, "broker-a", Distribution.V5_5);
         observer.installPlugin();
-        observer.set("tidemarkServers", stage.tidemark().cluster().nodes().get(0).address());
+        observer.set(
+                "tidemarkServers", stage.tidemark().cluster().nodes().get(0).address());
         observer.set("tidmarkMode", "observe");
         observer.start();
         broker(stage, "broker-b", Distribution.V4_9).start();
@@ -40,10 +41,17 @@ final class PilotScenario implements Scenario {
 
         stage.report().check("the misspelt key observes, and the check names it and the single node", () -> {
             String check = run(groups, "brokers check broker-a --allow-observing --wait 1m", 0);
-            requireTexts(check, "broker-a: OBSERVING", "tidmarkMode is not a setting", "leads to only one of Tidemark's nodes");
+            requireTexts(
+                    check,
+                    "broker-a: OBSERVING",
+                    "tidmarkMode is not a setting",
+                    "leads to only one of Tidemark's nodes");
         });
         stage.report().check("the other broker is not covered", () -> {
-            Tidemark.awaitValue("the brokers", () -> stage.tidemark().client().checkBrokers().size(), 2);
+            Tidemark.awaitValue(
+                    "the brokers",
+                    () -> stage.tidemark().client().checkBrokers().size(),
+                    2);
             requireTexts(run(groups, "brokers check --allow-observing", 1), "broker-b: NOT COVERED");
         });
         stage.report().check("the report has the group at stake, and what a restart would have gained", () -> {
@@ -52,14 +60,23 @@ final class PilotScenario implements Scenario {
                     "a group at stake",
                     () -> {
                         observer.admin().commit("billing", "billing", 0, offset.incrementAndGet() % 100);
-                        Stake stake = stage.tidemark().client().checkBrokerCoverage().get(0).stake();
+                        Stake stake = stage.tidemark()
+                                .client()
+                                .checkBrokerCoverage()
+                                .get(0)
+                                .stake();
                         return stake != null && !stake.groups().isEmpty();
                     },
                     true);
             observer.kill();
             observer.start();
-            Tidemark.awaitValue("the restart", () -> run(groups, "brokers report", 0).contains("would have been avoided"), true);
-            requireTexts(run(groups, "brokers report", 0), "Covered: 1 of 2 brokers", "billing broker-a", "broker-a restarted at");
+            Tidemark.awaitValue(
+                    "the restart", () -> run(groups, "brokers report", 0).contains("would have been avoided"), true);
+            requireTexts(
+                    run(groups, "brokers report", 0),
+                    "Covered: 1 of 2 brokers",
+                    "billing broker-a",
+                    "broker-a restarted at");
         });
         stage.report().check("a retired broker stays out, and the member remembers that", () -> {
             run(groups, "brokers retire broker-b --execute", 0);
@@ -77,8 +94,12 @@ final class PilotScenario implements Scenario {
     }
 
     /** Returns what a command has printed, on one line. */
-    private static String run(GroupStage groups, String arguments, int exitCode) throws IOException, InterruptedException {
-        return groups.tools().shell("tidemark " + arguments + " 2>&1", exitCode).out().replaceAll("\\s+", " ");
+    private static String run(GroupStage groups, String arguments, int exitCode)
+            throws IOException, InterruptedException {
+        return groups.tools()
+                .shell("tidemark " + arguments + " 2>&1", exitCode)
+                .out()
+                .replaceAll("\\s+", " ");
     }
 
     private static void requireTexts(String printed, String... texts) {

@@ -90,7 +90,10 @@ final class ReadingGroups {
             GroupStage.send(groups.broker(), "halted", 0, "", 1);
             if (!servesLitePulls) {
                 // The request that a lite pull consumer of 4.9 sends.
-                pulled += groups.broker().admin().pull("streaming", "streaming", 0, pulled, 32, false).size();
+                pulled += groups.broker()
+                        .admin()
+                        .pull("streaming", "streaming", 0, pulled, 32, false)
+                        .size();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

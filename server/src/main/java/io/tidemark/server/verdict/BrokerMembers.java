@@ -1,6 +1,5 @@
 package io.tidemark.server.verdict;
 
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.core.offset.Claim;
@@ -29,6 +28,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -154,7 +154,8 @@ public final class BrokerMembers {
         synchronized (this) {
             expire();
             brokers.addAll(rosters.keySet());
-            notCovered = neighbourhood.notCovered(brokers.stream().map(names::told).collect(Collectors.toSet()), expiredAtMillis);
+            notCovered = neighbourhood.notCovered(
+                    brokers.stream().map(names::told).collect(Collectors.toSet()), expiredAtMillis);
         }
         return Stream.concat(brokers.stream().map(broker -> check(broker, claimed.get(broker))), notCovered.stream())
                 .sorted(Comparator.comparing(check -> check.verdict().broker()))

@@ -1,12 +1,12 @@
 package io.tidemark.server.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Verdicts;
 import java.util.HashMap;
 import java.util.List;
-import io.tidemark.core.protocol.verdict.MemberReport;
-import java.util.Set;
-import io.tidemark.core.protocol.verdict.Verdicts;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The brokers that members have found in their RocketMQ clusters, by the names that clients see. Times are from a monotonic
@@ -70,7 +70,8 @@ final class Neighbourhood {
     List<BrokerCheck> notCovered(Set<String> covered, long nowMillis) {
         return brokers.entrySet().stream()
                 .filter(broker -> !broker.getValue().isRetired && !covered.contains(broker.getKey()))
-                .map(broker -> Verdicts.notCovered(broker.getKey(), nowMillis >= broker.getValue().besideFullModeMillis))
+                .map(broker ->
+                        Verdicts.notCovered(broker.getKey(), nowMillis >= broker.getValue().besideFullModeMillis))
                 .map(verdict -> new BrokerCheck(verdict, List.of()))
                 .toList();
     }

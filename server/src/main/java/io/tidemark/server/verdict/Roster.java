@@ -1,10 +1,10 @@
 package io.tidemark.server.verdict;
 
-import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Coverage;
 import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.Verdicts;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.tidemark.server.verdict;
 
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Stake;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import io.tidemark.core.protocol.verdict.MemberReport;
-import org.jspecify.annotations.Nullable;
-import io.tidemark.core.protocol.verdict.Stake;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sums the repeats that one broker's members forecast, by day, for a week. Times are from a monotonic clock. Not thread-safe. */
 final class Stakes {
@@ -66,7 +66,11 @@ final class Stakes {
         day.with = day.with.plus(Sum.of(forecast.repeatsWith()));
         report.topGroups().forEach((group, repeats) -> day.groups.merge(group, Sum.of(repeats), Sum::plus));
         if (day.groups.size() > GROUPS_KEPT) {
-            day.groups.keySet().retainAll(highest(day.groups, GROUPS_KEPT).map(Map.Entry::getKey).toList());
+            day.groups
+                    .keySet()
+                    .retainAll(highest(day.groups, GROUPS_KEPT)
+                            .map(Map.Entry::getKey)
+                            .toList());
         }
     }
 
@@ -89,7 +93,10 @@ final class Stakes {
                 with.mean(samples),
                 with.peak(),
                 highest(groups, GROUPS_SHOWN)
-                        .map(group -> new Stake.Group(group.getKey(), group.getValue().mean(samples), group.getValue().peak()))
+                        .map(group -> new Stake.Group(
+                                group.getKey(),
+                                group.getValue().mean(samples),
+                                group.getValue().peak()))
                         .toList());
     }
 
@@ -99,7 +106,9 @@ final class Stakes {
 
     private static Stream<Map.Entry<String, Sum>> highest(Map<String, Sum> groups, int count) {
         return groups.entrySet().stream()
-                .sorted(Comparator.<Map.Entry<String, Sum>>comparingLong(group -> -group.getValue().total()).thenComparing(Map.Entry::getKey))
+                .sorted(Comparator.<Map.Entry<String, Sum>>comparingLong(
+                                group -> -group.getValue().total())
+                        .thenComparing(Map.Entry::getKey))
                 .limit(count);
     }
 }

@@ -14,11 +14,14 @@ import java.util.regex.Pattern;
 public record Takeover(String sentence, String facts) {
     public static final List<String> OUTCOMES = List.of("protected", "kept", "stale", "late", "observed");
 
-    private static final Pattern FACTS = Pattern.compile(" \\((event=\\S+ from=\\S* to=\\S+ avoided=\\S+ outcome=[a-z-]+)[ )]");
+    private static final Pattern FACTS =
+            Pattern.compile(" \\((event=\\S+ from=\\S* to=\\S+ avoided=\\S+ outcome=[a-z-]+)[ )]");
 
     /** Parses a note's text. Returns empty for any other note. */
     public static Optional<Takeover> parse(String text) {
         Matcher facts = FACTS.matcher(text);
-        return facts.find() ? Optional.of(new Takeover(text.substring(0, facts.start()), facts.group(1))) : Optional.empty();
+        return facts.find()
+                ? Optional.of(new Takeover(text.substring(0, facts.start()), facts.group(1)))
+                : Optional.empty();
     }
 }

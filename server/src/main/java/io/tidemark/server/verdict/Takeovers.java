@@ -4,8 +4,6 @@ import io.tidemark.core.protocol.verdict.FailoverNote;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The totals of one broker's takeovers since this node started.
@@ -20,9 +18,12 @@ public record Takeovers(Map<String, Long> byOutcome, long avoided, long skipsAvo
     /** Returns what a note adds to the totals, or empty if it is about neither a takeover nor its surviving consumers. */
     static Optional<Takeovers> in(String note) {
         return FailoverNote.parse(note)
-                .filter(one -> Takeover.OUTCOMES.contains(one.outcome()) && !(one.event().isEmpty() && one.isObserved()))
+                .filter(one -> Takeover.OUTCOMES.contains(one.outcome())
+                        && !(one.event().isEmpty() && one.isObserved()))
                 .map(one -> new Takeovers(
-                        one.event().isEmpty() ? Map.of() : Map.of(one.outcome(), 1L), one.isObserved() ? 0 : one.repeats(), one.skips()));
+                        one.event().isEmpty() ? Map.of() : Map.of(one.outcome(), 1L),
+                        one.isObserved() ? 0 : one.repeats(),
+                        one.skips()));
     }
 
     Takeovers plus(Takeovers more) {

@@ -1,10 +1,10 @@
 package io.tidemark.server.verdict;
 
-import java.util.Map;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import java.util.List;
+import java.util.Map;
 
 /** Builds the reports of protected members, each newer than the one before. */
 public final class MemberReports {
@@ -36,6 +36,8 @@ public final class MemberReports {
                 List.of(peers),
                 token == 0
                         ? List.of()
-                        : List.of(new Uncovered("broadcasting", "", "", List.of(), List.of("caches"), 1, -1)), Map.of(), Map.of());
+                        : List.of(new Uncovered("broadcasting", "", "", List.of(), List.of("caches"), 1, -1)),
+                Map.of(),
+                Map.of());
     }
 }

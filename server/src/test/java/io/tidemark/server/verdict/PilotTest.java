@@ -1,23 +1,24 @@
 package io.tidemark.server.verdict;
 
-import org.junit.jupiter.api.BeforeEach;
-import io.tidemark.server.request.BrokerNames;
-import io.tidemark.core.offset.Claimant;
-import java.time.Duration;
-import io.tidemark.server.remoting.FakeOffsetStore;
-import io.tidemark.core.offset.FormatLevel;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Map;
-import io.tidemark.core.protocol.verdict.Stake;
-import io.tidemark.raft.TableChange;
-import org.junit.jupiter.api.Test;
-import io.tidemark.core.protocol.verdict.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
+import io.tidemark.core.protocol.verdict.Stake;
+import io.tidemark.core.protocol.verdict.Verdict;
+import io.tidemark.raft.TableChange;
+import io.tidemark.server.remoting.FakeOffsetStore;
+import io.tidemark.server.request.BrokerNames;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
-import static org.assertj.core.api.Assertions.tuple;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** What a node makes of the reports of an observing master without a slave, whose RocketMQ cluster also has broker-b. */
 class PilotTest {
@@ -44,10 +45,22 @@ class PilotTest {
     private MemberReport report(long repeats) {
         nowMillis += 3_000;
         long token = store.claims().get(0).token();
-        Forecast forecast = new Forecast(Verdict.UNPROTECTED, kind, "Cause", "", "master", token, -1, repeats, repeats / 100, List.of());
+        Forecast forecast = new Forecast(
+                Verdict.UNPROTECTED, kind, "Cause", "", "master", token, -1, repeats, repeats / 100, List.of());
         MemberReport report = new MemberReport(
-                "m:1", 1, ++sequence, false, mode, "1", "5", forecast, "", List.of(), List.of(),
-                Map.of("billing", repeats - 10, "audit", 10L), Map.of("broker-a", false, "broker-b", knowsRetirement));
+                "m:1",
+                1,
+                ++sequence,
+                false,
+                mode,
+                "1",
+                "5",
+                forecast,
+                "",
+                List.of(),
+                List.of(),
+                Map.of("billing", repeats - 10, "audit", 10L),
+                Map.of("broker-a", false, "broker-b", knowsRetirement));
         assertThat(node.report("", report)).isTrue();
         return report;
     }
@@ -71,18 +84,28 @@ class PilotTest {
         LongStream.of(25, 340, 835).forEach(this::report);
 
         assertThat(node.checks().get(0).stake())
-                .isEqualTo(new Stake(6_000, 400, 835, 4, 8, List.of(new Stake.Group("billing", 390, 825), new Stake.Group("audit", 10, 10))));
+                .isEqualTo(new Stake(
+                        6_000,
+                        400,
+                        835,
+                        4,
+                        8,
+                        List.of(new Stake.Group("billing", 390, 825), new Stake.Group("audit", 10, 10))));
         assertThat(node.checks().get(0).withoutGroups().stake()).isEqualTo(new Stake(6_000, 400, 835, 4, 8, List.of()));
 
         nowMillis += Duration.ofDays(7).toMillis();
         report(25);
-        assertThat(node.checks().get(0).stake()).extracting("periodMillis", "peakWithout").containsExactly(0L, 25L);
+        assertThat(node.checks().get(0).stake())
+                .extracting("periodMillis", "peakWithout")
+                .containsExactly(0L, 25L);
     }
 
     @Test
     void aBrokerWithoutThePluginIsNotCoveredAndIsAnAlarmOnlyAfterThePilot() {
         report(25);
-        assertThat(node.verdicts()).extracting("broker", "kind").containsExactly(tuple("broker-a", "observing"), tuple("broker-b", "not-covered"));
+        assertThat(node.verdicts())
+                .extracting("broker", "kind")
+                .containsExactly(tuple("broker-a", "observing"), tuple("broker-b", "not-covered"));
         assertThat(node.verdicts().get(1).observing()).isTrue();
 
         mode = "full";

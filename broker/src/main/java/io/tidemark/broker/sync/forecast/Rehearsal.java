@@ -1,7 +1,5 @@
 package io.tidemark.broker.sync.forecast;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.tidemark.broker.sync.decision.Comparison;
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Difference;
@@ -15,7 +13,9 @@ import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Row;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A promotion or restart that changes nothing, and yields a {@link Forecast}. Used once, by one thread. */
@@ -123,8 +123,13 @@ public final class Rehearsal {
                 role.label(),
                 token,
                 behindMillis,
-                hasCompared ? repeatsByGroup.values().stream().mapToLong(Long::longValue).sum() : Forecast.NO_FIGURE,
+                hasCompared
+                        ? repeatsByGroup.values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum()
+                        : Forecast.NO_FIGURE,
                 hasCompared ? repeatsWith : Forecast.NO_FIGURE,
-                skippedGroups, repeatsByGroup);
+                skippedGroups,
+                repeatsByGroup);
     }
 }

@@ -1,8 +1,8 @@
 package io.tidemark.core.protocol.verdict;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's verdict with its exceptions and its figures over time. In JSON, these are further fields of the verdict.
@@ -11,7 +11,11 @@ import java.util.List;
  * @param wouldBeProtected whether the broker is protected, or would be if its observing members ran in full mode
  * @param stake null if no member has reported a figure, or the node is too old
  */
-public record BrokerCheck(@JsonUnwrapped BrokerVerdict verdict, List<Uncovered> uncovered, boolean wouldBeProtected, @Nullable Stake stake) {
+public record BrokerCheck(
+        @JsonUnwrapped BrokerVerdict verdict,
+        List<Uncovered> uncovered,
+        boolean wouldBeProtected,
+        @Nullable Stake stake) {
 
     /** The kind of verdict of a broker that a name server knows, and that has no plug-in. */
     public static final String NOT_COVERED = "not-covered";
@@ -29,6 +33,8 @@ public record BrokerCheck(@JsonUnwrapped BrokerVerdict verdict, List<Uncovered> 
     public BrokerCheck withoutGroups() {
         return new BrokerCheck(
                 verdict.withoutGroups(),
-                uncovered.stream().map(Uncovered::withoutGroups).toList(), wouldBeProtected, stake == null ? null : stake.withoutGroups());
+                uncovered.stream().map(Uncovered::withoutGroups).toList(),
+                wouldBeProtected,
+                stake == null ? null : stake.withoutGroups());
     }
 }

@@ -1,12 +1,12 @@
 package io.tidemark.core.protocol.verdict;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.tidemark.core.protocol.BodyReader;
 import io.tidemark.core.protocol.BodyWriter;
 import io.tidemark.core.protocol.InvalidFieldException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +72,20 @@ public record MemberReport(
             Forecast forecast,
             String link,
             List<Peer> peers) {
-        this(address, session, sequence, stopping, mode, pluginVersion, rocketMqVersion, forecast, link, peers, null, Map.of(), Map.of());
+        this(
+                address,
+                session,
+                sequence,
+                stopping,
+                mode,
+                pluginVersion,
+                rocketMqVersion,
+                forecast,
+                link,
+                peers,
+                null,
+                Map.of(),
+                Map.of());
     }
 
     /**
@@ -126,7 +139,9 @@ public record MemberReport(
                 forecast,
                 link,
                 rest,
-                uncovered, topGroups, neighbours);
+                uncovered,
+                topGroups,
+                neighbours);
     }
 
     public byte[] encode() {
@@ -203,8 +218,12 @@ public record MemberReport(
                 name(in, "link"),
                 list(in, "peers", () -> new Peer(name(in, "peer"), in.flags(1) != 0, number(in, "sinceMillis"))),
                 in.position() == bytes.length ? null : readUncovered(in),
-                in.position() == bytes.length ? Map.of() : byName(in, "topGroups", ELEMENTS_MAX, () -> number(in, "repeats")),
-                in.position() == bytes.length ? Map.of() : byName(in, "neighbours", NEIGHBOURS_MAX, () -> in.flags(1) != 0));
+                in.position() == bytes.length
+                        ? Map.of()
+                        : byName(in, "topGroups", ELEMENTS_MAX, () -> number(in, "repeats")),
+                in.position() == bytes.length
+                        ? Map.of()
+                        : byName(in, "neighbours", NEIGHBOURS_MAX, () -> in.flags(1) != 0));
     }
 
     private static <V> Map<String, V> byName(BodyReader in, String what, int max, Supplier<V> value) {

@@ -26,13 +26,18 @@ public record VerdictListBody(List<BrokerCheck> brokers) {
     record AddedFields(List<Added> brokers) {}
 
     /** @param uncovered null from a node of 0.4.0 */
-    record Added(@Nullable List<Uncovered> uncovered, boolean wouldBeProtected, @Nullable Stake stake) {
+    record Added(
+            @Nullable List<Uncovered> uncovered,
+            boolean wouldBeProtected,
+            @Nullable Stake stake) {
         Added {
             uncovered = uncovered == null ? null : List.copyOf(uncovered);
         }
 
         BrokerCheck to(BrokerVerdict verdict) {
-            return uncovered == null ? new BrokerCheck(verdict, List.of(Coverage.OLD_NODE)) : new BrokerCheck(verdict, uncovered, wouldBeProtected, stake);
+            return uncovered == null
+                    ? new BrokerCheck(verdict, List.of(Coverage.OLD_NODE))
+                    : new BrokerCheck(verdict, uncovered, wouldBeProtected, stake);
         }
     }
 

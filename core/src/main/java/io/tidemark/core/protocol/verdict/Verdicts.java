@@ -75,7 +75,17 @@ public final class Verdicts {
     public static BrokerVerdict notCovered(String broker, boolean inPilot) {
         Finding finding = Finding.notCovered(broker);
         return new BrokerVerdict(
-                broker, finding.verdict(), finding.kind(), finding.cause(), finding.remedy(), "failover", inPilot, -1, -1, List.of(), List.of());
+                broker,
+                finding.verdict(),
+                finding.kind(),
+                finding.cause(),
+                finding.remedy(),
+                "failover",
+                inPilot,
+                -1,
+                -1,
+                List.of(),
+                List.of());
     }
 
     /** Whether only the observe mode stands between a verdict and {@code PROTECTED}. */
@@ -179,7 +189,8 @@ public final class Verdicts {
             successors.add(master.report().forecast());
         }
         // An observer's operator knows that it observes, and needs to learn what else is wrong.
-        return first(member -> member.verdict() == Verdict.UNPROTECTED && !member.kind().equals(OBSERVING))
+        return first(member -> member.verdict() == Verdict.UNPROTECTED
+                        && !member.kind().equals(OBSERVING))
                 .or(() -> first(member -> member.verdict() == Verdict.UNKNOWN))
                 .or(() -> first(member -> member.verdict() == Verdict.UNPROTECTED))
                 .orElse(members.size() == 1 ? Finding.RESTART : Finding.FAILOVER);

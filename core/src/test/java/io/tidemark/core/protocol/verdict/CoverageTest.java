@@ -1,6 +1,5 @@
 package io.tidemark.core.protocol.verdict;
 
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +11,7 @@ import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
 import io.tidemark.core.protocol.verdict.Verdicts.Heard;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,9 @@ class CoverageTest {
         Forecast forecast =
                 new Forecast(Verdict.PROTECTED, "", "", "", token == 0 ? "slave" : "master", token, 0, 9, 0, List.of());
         return new Heard(
-                new MemberReport(address, 1, 1, false, "full", jar, rocketMq, forecast, "", List.of(), its, Map.of(), Map.of()), 0);
+                new MemberReport(
+                        address, 1, 1, false, "full", jar, rocketMq, forecast, "", List.of(), its, Map.of(), Map.of()),
+                0);
     }
 
     private static Heard member(String address, long token, Uncovered... its) {

@@ -52,7 +52,7 @@ public final class VerdictHandlers {
             if (members.report(broker, report)) {
                 exchange.succeed(ExtFields.builder()
                         .add(FieldName.RETIRED_MILLIS, members.retiredMillis(broker))
-.addUnlessEmpty(FieldName.RETIRED_BROKERS, String.join(",", members.newlyRetired(report)))
+                        .addUnlessEmpty(FieldName.RETIRED_BROKERS, String.join(",", members.newlyRetired(report)))
                         .build());
             } else {
                 exchange.fail(
