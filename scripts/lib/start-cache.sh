@@ -50,13 +50,27 @@ find_cache_entry() { # ROOT MODULE JAVA-HOME
     fi
 }
 
+# Prints the checksum of the entry's native library.
+library_checksum() { # DIRECTORY
+    cat "$1"/librocksdb* 2>/dev/null | cksum
+}
+
+# Whether a module has a usable entry. Removes one whose library is damaged, because loading that would crash the JVM.
+has_cache_entry() { # MODULE
+    [[ -d $cache_entry ]] || return
+    if [[ $1 == server && $(library_checksum "$cache_entry") != "$(cat "$cache_entry/library.cksum" 2>/dev/null)" ]]; then
+        ! is_cache_private || rm -rf "$cache_entry" 2>/dev/null || true
+        return 1
+    fi
+}
+
 # Exports a module's CLASSPATH, and adds the JVM options for its cache entry to the array `options`. If there is no entry,
 # starts building one in the background, for the next start.
 use_start_cache() { # SCRIPTS MODULE JAVA-HOME
     local cache_dir cache_entry
     find_cache_entry "${1%/*}" "$2" "$3" || return
     [[ -n $cache_entry ]] || return 0
-    if [[ ! -d $cache_entry ]]; then
+    if ! has_cache_entry "$2"; then
         (JAVA_HOME=$3 nice -n 19 "$1/start-cache" --background "$2" </dev/null >/dev/null 2>&1 &)
     elif is_cache_private; then
         # The JVM verifies the archive's checksum. It runs without an archive that is corrupt or does not suit its options.

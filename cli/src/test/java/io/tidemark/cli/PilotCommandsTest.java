@@ -3,6 +3,7 @@ package io.tidemark.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
@@ -117,6 +118,17 @@ class PilotCommandsTest {
         assertThat(report.out()).contains("Covered: 1 of 2 brokers", "in the last 2h");
         assertThat(report.err()).contains("failovers are left out");
         assertThat(node.run("brokers report -o json").out()).contains("\"periodMillis\":7200000", "\"covered\":false");
+    }
+
+    @Test
+    void theReportHasAnObservedFailoverWithItsEstimate() {
+        String note = "observed: tidemarkMode=full would have saved 24 repeated messages"
+                + " (event=promotion from=m:1 to=s:1 avoided=0 outcome=observed consumed=24)";
+        EventsBody.Event event = new EventsBody.Event(9, 1_000, "CLAIM", "", "", note, 0, 0, 0, List.of());
+        node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(List.of(event), 1, true, "").encode());
+
+        assertThat(node.run("brokers report -o json").out())
+                .contains("\"from\":\"m:1\",\"to\":\"s:1\",\"outcome\":\"observed\",\"repeatsAvoided\":24");
     }
 
     @Test

@@ -208,4 +208,13 @@ class UndoCommandTest {
         assertThat(node.run("undo 52 --execute").err()).contains("Rejected: the topic orders was deleted");
         assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
     }
+
+    @Test
+    void aChangeThatIsNotFoundNamesAGapOnlyIfThereIsOne() {
+        recorded(false);
+        assertThat(node.run("undo 50").err()).contains("no change at revision 50, where the history has a gap");
+
+        node.fail(RequestCode.READ_OPERATION, 0, ErrorKind.NOT_FOUND);
+        assertThat(node.run("undo 50").err()).contains("ordinary commit").doesNotContain("gap");
+    }
 }

@@ -156,14 +156,14 @@ public final class History {
      * all groups. To undo the operation, pass each position's oldest {@link OffsetChange#before} to {@link
      * Operation#restore}, but only if the result is {@linkplain HistoryResult#complete complete}.
      *
-     * @return an incomplete result without items if the history has no event at that revision
+     * @return a result without items if the history has no event at that revision; it is incomplete if the history has a gap there
      */
     public HistoryResult<HistoryEvent> operation(long revision) throws TidemarkException {
         HistoryResult<HistoryEvent> found = read(
                 after -> Request.read(
                         RequestCode.READ_OPERATION, new OperationRequestHeader(revision, after).toFields()),
                 response -> response.is(ErrorKind.NOT_FOUND)
-                        ? new HistoryPage<>(List.of(), 0, 0, false, "")
+                        ? new HistoryPage<>(List.of(), 0, 0, !response.remarkHas(OperationRequestHeader.GAP_REMARK), "")
                         : HistoryPage.events(response, ""),
                 HistoryPage::appendEvents,
                 Integer.MAX_VALUE);

@@ -72,6 +72,10 @@ final class NodeResponse {
         return errorKind() == kind;
     }
 
+    boolean remarkHas(String text) {
+        return String.valueOf(command.remark()).contains(text);
+    }
+
     /** Returns whether the response has this code. For RocketMQ's brokers, which send no error kind. */
     boolean hasCode(int code) {
         return command.code() == code;

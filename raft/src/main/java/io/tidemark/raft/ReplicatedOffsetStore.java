@@ -354,7 +354,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
                     snapshots.copies().beginAtLevelFour(listener);
                     return;
                 }
-                snapshots.save(new SnapshotListener() {
+                snapshots.saveForCopy(new SnapshotListener() {
                     @Override
                     public void saved(long revision) {
                         if (revision == 0) {

@@ -250,7 +250,7 @@ final class StoreAssembly {
     /** Loads the stored state, joins the Raft group and starts the background work. */
     void start() throws StoreStartException {
         diskSpace.start();
-        rpc.watchSite(() -> BrokerPace.isLargeSite(table));
+        rpc.watchSite(groupId, () -> BrokerPace.isLargeSite(table));
         ElectionTimerWatch electionTimer = new ElectionTimerWatch(members, leadership);
         leadership.watch(this::leadershipChanged);
         servePeers(electionTimer);

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.offset.Author;
+import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.raft.history.store.NodeHistory;
 import io.tidemark.raft.write.RecordingCommit;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,8 +77,45 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
 
     @Test
     void beforeTheFirstCommitThereIsNothingToBackUp() {
+        assertThat(backUp(leader())).contains("nothing to back up yet");
+    }
+
+    @Test
+    void aBackupWorksWithoutThePublishedFile() throws Exception {
+        String node = leader();
+        Path config = directory.resolve(node).resolve("config");
+        Files.deleteIfExists(config);
+        Files.createFile(config);
+        assertThat(commit(store(node), 1)).startsWith("committed@");
+
+        assertThat(backUp(node)).startsWith("read revision=");
+    }
+
+    @Test
+    void aSnapshotWaitsUntilTheHistoryHasItsEvents() throws Exception {
+        String node = leader();
+        ReplicatedOffsetStore store = store(node);
+        assertThat(commit(store, 1)).startsWith("committed@");
+        CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+        // Blocks the history's writer, as a large sample does.
+        ((NodeHistory) store.history()).recorder().fileSaved(store.status().table(), resumed::join);
+        CompletableFuture<String> backup;
+        try {
+            TableChange set = TableChange.set(List.of(new Position(PositionKey.of("", "t", "g", 0), 5)));
+            change(store, set.by(new Author(ChangeKind.SET, "ops", "", "", 0, 0)))
+                    .awaitRevision();
+            backup = CompletableFuture.supplyAsync(() -> backUp(node));
+            await().during(1, TimeUnit.SECONDS).until(() -> !backup.isDone());
+        } finally {
+            resumed.complete(true);
+        }
+
+        assertThat(backup.join()).startsWith("read revision=");
+    }
+
+    private String backUp(String node) {
         CompletableFuture<String> result = new CompletableFuture<>();
-        store(leader()).beginCopy(false, new SnapshotPartListener() {
+        store(node).beginCopy(false, new SnapshotPartListener() {
             @Override
             public void read(long revision, long fileBytes, byte[] part) {
                 result.complete("read revision=" + revision);
@@ -86,7 +126,7 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
                 result.complete(failure.remark());
             }
         });
-        assertThat(result.orTimeout(30, TimeUnit.SECONDS).join()).contains("nothing to back up yet");
+        return result.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
     @Test

@@ -101,6 +101,21 @@ class StartCacheTest {
     }
 
     @Test
+    void aNodesEntryWithATruncatedLibraryIsRebuilt() throws Exception {
+        bin = Path.of("../scripts").toAbsolutePath();
+        assertThat(run("start-cache", "server").waitFor()).isZero();
+        Path library = entries().get(0).resolve(System.mapLibraryName("rocksdbjni"));
+        long bytes = Files.size(library);
+        try (FileChannel file = FileChannel.open(library, StandardOpenOption.WRITE)) {
+            file.truncate(bytes / 2);
+        }
+
+        assertThat(run("start-cache", "server").waitFor()).isZero();
+
+        assertThat(library).hasSize(bytes);
+    }
+
+    @Test
     void aBuildLeavesOtherFilesInTheDirectoryAlone() throws Exception {
         Files.createDirectory(
                 cache, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

@@ -130,8 +130,10 @@ public final class UndoCommand implements Callable<Integer> {
             throw new CommandFailedException(
                     ExitCode.NOT_FOUND,
                     "the history has no change at revision " + revision
-                            + ". That revision may be an ordinary commit, or older"
-                            + " than the history. 'tidemark offsets history --group GROUP' lists the changes.");
+                            + (operation.complete()
+                                    ? ". That revision is an ordinary commit, or is yet to come."
+                                    : ", where the history has a gap or has not begun. Try another node with --server, or restore the offsets from a backup.")
+                            + " 'tidemark offsets history --group GROUP' lists the changes.");
         }
         String obstacle = switch (operation.items().get(0).kind()) {
             case SET, RESET, IMPORT, DELETE, CLONE, UNDO -> "";

@@ -8,6 +8,9 @@ package io.tidemark.core.protocol;
  */
 public record OperationRequestHeader(long revision, String after) {
 
+    /** Part of the remark of a response without an operation, if the node's history does not cover the revision. */
+    public static final String GAP_REMARK = ", and this node's history is incomplete there";
+
     /**
      * Parses the fields.
      *

@@ -13,6 +13,16 @@ import java.nio.file.Path;
  */
 public record SnapshotFile(Path path, long bytes, int crc32c) {
 
+    /** Whether a file has a trailer that matches its bytes. */
+    public static boolean isIntact(Path file) throws IOException {
+        try {
+            new SnapshotChecksum(file, "").verify();
+            return true;
+        } catch (SnapshotFormatException e) {
+            return false;
+        }
+    }
+
     /** Copies the file to a new file and fsyncs that. Returns whether the copy has exactly the bytes that were written. */
     public boolean copyIfUnchanged(Path target) throws IOException {
         if (!Files.isRegularFile(path) || Files.size(path) != bytes) {

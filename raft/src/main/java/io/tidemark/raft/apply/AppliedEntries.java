@@ -2,6 +2,7 @@ package io.tidemark.raft.apply;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.offset.TableSummary;
+import java.util.concurrent.CompletableFuture;
 
 /** Follows the state machine, to build the history. Called on the state machine thread; must neither block nor throw. */
 public interface AppliedEntries {
@@ -22,8 +23,14 @@ public interface AppliedEntries {
      */
     default void applied(long index, long timeMillis, Command command, EntryChanges changes) {}
 
-    /** Reports that a snapshot up to this index is about to be saved. A restart will not replay those entries. */
-    default void snapshotSaving(long index) {}
+    /**
+     * Reports that a snapshot up to this index is about to be saved. A restart will not replay those entries.
+     *
+     * @return completes once their events are on disk, or have failed to get there
+     */
+    default CompletableFuture<?> snapshotSaving(long index) {
+        return CompletableFuture.completedFuture(null);
+    }
 
     /**
      * Reports that a restart could skip the entries up to this state, which have all been reported. Any thread may call this.

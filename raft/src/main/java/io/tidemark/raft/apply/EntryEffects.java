@@ -14,6 +14,7 @@ import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.Watches;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Passes what each entry changes on to the watches and the history. Accessed only by the state machine thread. For an
@@ -94,8 +95,8 @@ public final class EntryEffects {
         }
     }
 
-    void snapshotSaving() {
-        history.snapshotSaving(table.summary().index());
+    CompletableFuture<?> snapshotSaving() {
+        return history.snapshotSaving(table.summary().index());
     }
 
     void snapshotLoaded() {

@@ -24,6 +24,8 @@ import io.tidemark.raft.StoreFault;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.write.ProposalClosure;
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,9 @@ import org.slf4j.LoggerFactory;
 public final class OffsetStateMachine extends StateMachineAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetStateMachine.class);
+
+    /** A snapshot ends the replay of its entries, so it waits for their events, but not for a disk that hangs. */
+    private static final long HISTORY_WAIT_SECONDS = 8;
 
     private final OffsetTable table;
     private final Leadership leadership;
@@ -159,8 +164,15 @@ public final class OffsetStateMachine extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        effects.snapshotSaving();
-        snapshots.save(table, writer, done);
+        CompletableFuture<?> events = effects.snapshotSaving().orTimeout(HISTORY_WAIT_SECONDS, TimeUnit.SECONDS);
+        snapshots.save(table, writer, status -> {
+            CompletableFuture<?> unused = events.whenComplete((stored, timeout) -> {
+                if (timeout != null) {
+                    LOG.warn("the history is not keeping up; a crash now would leave a gap in it. Check the disk");
+                }
+                done.run(status);
+            });
+        });
     }
 
     @Override

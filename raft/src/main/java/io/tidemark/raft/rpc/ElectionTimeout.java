@@ -30,6 +30,7 @@ final class ElectionTimeout {
 
     private final LongSupplier nanoTime;
     private BooleanSupplier largeSite = () -> false;
+    private String groupId = "";
     private boolean leading;
     private double lateCount;
 
@@ -55,10 +56,17 @@ final class ElectionTimeout {
         largeSite = isLarge;
     }
 
+    /** Sets the node's Raft group. The terms of other groups mean nothing here. */
+    synchronized void watchGroup(String ownGroup) {
+        groupId = ownGroup;
+    }
+
     /** Records a message from the leader of a term; {@code open} reports whether its connection still exists. */
-    synchronized void leaderSent(long ofTerm, BooleanSupplier open) {
-        long now = nanoTime.getAsLong();
-        contact(ofTerm, now, now, open, false);
+    synchronized void leaderSent(String ofGroup, long ofTerm, BooleanSupplier open) {
+        if (ofGroup.equals(groupId)) {
+            long now = nanoTime.getAsLong();
+            contact(ofTerm, now, now, open, false);
+        }
     }
 
     /** Records a response to a message that this node sent as the leader. JRaft's lease also counts from the sending. */

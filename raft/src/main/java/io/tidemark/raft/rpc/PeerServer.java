@@ -124,7 +124,7 @@ final class PeerServer extends RpcServer {
                     connections.served(channel);
                 }
                 if (request instanceof AppendEntriesRequest append) {
-                    electionTimeout.leaderSent(append.getTerm(), channel::isActive);
+                    electionTimeout.leaderSent(append.getGroupId(), append.getTerm(), channel::isActive);
                 }
                 processor.handleRequest(context, responder, request);
             } else {

@@ -105,8 +105,9 @@ public final class RaftRpc implements AutoCloseable {
         ((PeerClient) created).configure(names, tls, electionTimeout);
     }
 
-    /** See {@link ElectionTimeout#watchSite}. The check must not block. */
-    public void watchSite(BooleanSupplier isLarge) {
+    /** Lets the election timeout adapt to a group's messages. See {@link ElectionTimeout#watchSite}; the check must not block. */
+    public void watchSite(String groupId, BooleanSupplier isLarge) {
+        electionTimeout.watchGroup(groupId);
         electionTimeout.watchSite(isLarge);
     }
 

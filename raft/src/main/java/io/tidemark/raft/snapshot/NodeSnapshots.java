@@ -200,6 +200,15 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
 
     /** Saves and publishes all writes applied so far, in the background. One snapshot can serve several requests. */
     public void save(SnapshotListener listener) {
+        request(true, listener);
+    }
+
+    /** Like {@link #save(SnapshotListener)}, but does not depend on the published file. */
+    public void saveForCopy(SnapshotListener listener) {
+        request(false, listener);
+    }
+
+    private void request(boolean publishes, SnapshotListener listener) {
         if (!permits.tryAcquire()) {
             listener.failed(new StoreFailure(
                     FailureKind.BUSY, REQUESTS_MAX + " snapshot requests are already waiting; try again"));
@@ -209,7 +218,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
         try {
             requests.execute(() -> {
                 try {
-                    save(wanted, listener);
+                    save(wanted, publishes, listener);
                 } finally {
                     permits.release();
                 }
@@ -221,7 +230,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
         }
     }
 
-    private void save(long wanted, SnapshotListener listener) {
+    private void save(long wanted, boolean publishes, SnapshotListener listener) {
         if (requests.isShutdown()) {
             listener.failed(stopping());
             return;
@@ -229,6 +238,9 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
         long saved;
         try {
             saved = scheduler.saveRequested(wanted, REQUESTED_SNAPSHOT_TIMEOUT);
+            if (publishes) {
+                publisher.publishNow(REQUESTED_SNAPSHOT_TIMEOUT);
+            }
         } catch (IOException | RuntimeException e) {
             LOG.warn("a requested snapshot failed", e);
             listener.failed(new StoreFailure(FailureKind.REFUSED, "the snapshot request failed: " + e.getMessage()));

@@ -27,6 +27,9 @@ final class PublishedSnapshot {
 
     private static final String RECORD = "published";
 
+    /** What the copy must leave free, besides the room for RocksDB to rewrite the log when it opens. */
+    private static final long SPARE_BYTES = 16 << 20;
+
     private PublishedSnapshot() {}
 
     /**
@@ -51,12 +54,18 @@ final class PublishedSnapshot {
     }
 
     /** Makes a snapshot of the published file if that is possible. Call with the directory's lock, before a snapshot is read. */
-    static void adopt(DataDirectory directory) {
+    static void adopt(DataDirectory directory, DiskSpace.Probe space) {
         try {
             NewestSnapshot base = NewestSnapshot.find(directory).orElse(null);
             Map<String, String> fields = base == null ? Map.of() : read(base);
-            if (base != null && number(fields, "index") > base.index()) {
+            if (base == null || number(fields, "index") <= base.index()) {
+                return;
+            }
+            long needed = number(fields, "bytes") + directory.logBytes() + SPARE_BYTES;
+            if (space.freeBytes(directory.snapshots()) >= needed) {
                 adopt(directory, base, fields);
+            } else {
+                LOG.info("the disk has less than bytes={} free; replaying the log from the last snapshot", needed);
             }
         } catch (IOException e) {
             LOG.warn(

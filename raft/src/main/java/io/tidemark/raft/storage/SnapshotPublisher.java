@@ -3,6 +3,7 @@ package io.tidemark.raft.storage;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -35,8 +36,8 @@ import org.slf4j.LoggerFactory;
  *   <li>Fsync the directory.
  * </ol>
  *
- * <p>A current file that this process did not publish, or that was modified since, may be incomplete. It is replaced,
- * but does not become .bak.
+ * <p>A current file that this process did not publish, or that was modified since, may be incomplete. It does not
+ * become .bak; see {@link EditedFile}.
  */
 public final class SnapshotPublisher implements AutoCloseable {
 
@@ -53,7 +54,6 @@ public final class SnapshotPublisher implements AutoCloseable {
     private final Path backup;
     private final Path temporary;
     private final Path secondName;
-    private final Path source;
     private final AtomicBoolean snapshotQueued = new AtomicBoolean();
     private final AtomicBoolean tableQueued = new AtomicBoolean();
     private final ExecutorService thread;
@@ -77,7 +77,6 @@ public final class SnapshotPublisher implements AutoCloseable {
         this.backup = sibling(".bak");
         this.temporary = sibling(".tmp");
         this.secondName = sibling(".bak.tmp");
-        this.source = sibling(".source.tmp");
         this.thread = Threads.pool("snapshot-publish", 1);
     }
 
@@ -156,7 +155,7 @@ public final class SnapshotPublisher implements AutoCloseable {
                 beforeStep.before("write");
                 CurrentTable.Written written = table.writeTo(temporary);
                 replacePublished(trusted);
-                finish(index, published);
+                finish(index);
                 if (written.file().bytes() >= SnapshotScheduler.LARGE_BYTES && !table.isQuickToReplay()) {
                     table.prepareStartFrom(written.state(), () -> execute(() -> recordForStart(written)));
                 }
@@ -198,16 +197,22 @@ public final class SnapshotPublisher implements AutoCloseable {
             return;
         }
         prepare();
-        // JRaft deletes a snapshot as soon as a newer one exists. The hard link keeps the file during the copy.
-        Files.createLink(source, snapshot.offsets());
-        if (trusted || !sameAsSource(published)) {
-            beforeStep.before("copy");
-            Files.copy(source, temporary, StandardCopyOption.REPLACE_EXISTING);
-            beforeStep.before("force the copy");
-            DurableFiles.sync(temporary);
-            replacePublished(trusted);
+        try {
+            if (trusted || !Files.exists(published) || Files.mismatch(published, snapshot.offsets()) != -1) {
+                beforeStep.before("copy");
+                Files.copy(snapshot.offsets(), temporary, StandardCopyOption.REPLACE_EXISTING);
+                beforeStep.before("force the copy");
+                DurableFiles.sync(temporary);
+                replacePublished(trusted);
+            }
+        } catch (NoSuchFileException e) {
+            // JRaft deletes a snapshot as soon as a newer one exists.
+            publish(NewestSnapshot.find(directory)
+                    .filter(newer -> newer.index() > snapshot.index())
+                    .orElseThrow(() -> e));
+            return;
         }
-        finish(snapshot.index(), source);
+        finish(snapshot.index());
     }
 
     private boolean isTrusted() throws IOException {
@@ -222,38 +227,44 @@ public final class SnapshotPublisher implements AutoCloseable {
         beforeStep.before("prepare");
         DurableFiles.createDirectories(DurableFiles.directoryOf(published));
         Files.deleteIfExists(secondName);
-        Files.deleteIfExists(source);
+        Files.deleteIfExists(sibling(".source.tmp")); // left by earlier releases
     }
 
     private void replacePublished(boolean trusted) throws IOException {
         if (trusted) {
             beforeStep.before("give the published file a second name");
-            Files.createLink(secondName, published);
+            linkOrCopyPublished();
             beforeStep.before("replace the backup");
             Files.move(secondName, backup, StandardCopyOption.ATOMIC_MOVE);
+        } else {
+            EditedFile.keepAside(published, backup);
         }
         beforeStep.before("replace the published file");
         Files.move(temporary, published, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** @param content a file with the published content */
-    private void finish(long index, Path content) throws IOException {
+    private void linkOrCopyPublished() throws IOException {
+        try {
+            Files.createLink(secondName, published);
+        } catch (FileSystemException | UnsupportedOperationException e) {
+            LOG.debug("copying file={}, because its file system has no hard links", published, e);
+            Files.copy(published, secondName);
+            DurableFiles.sync(secondName);
+        }
+    }
+
+    private void finish(long index) throws IOException {
         if (!Files.exists(backup)) {
             // This is the first file, or the backup was deleted. Both files are identical until the next replacement.
             beforeStep.before("copy the backup");
-            Files.copy(content, secondName);
+            Files.copy(published, secondName);
             DurableFiles.sync(secondName);
             beforeStep.before("put the backup in place");
             Files.move(secondName, backup, StandardCopyOption.ATOMIC_MOVE);
         }
-        beforeStep.before("tidy up");
-        Files.deleteIfExists(source);
+        beforeStep.before("force the directory");
         DurableFiles.syncDirectory(DurableFiles.directoryOf(published));
         last = Trace.of(index, published);
-    }
-
-    private boolean sameAsSource(Path file) throws IOException {
-        return Files.exists(file) && Files.mismatch(file, source) == -1;
     }
 
     private Path sibling(String suffix) {

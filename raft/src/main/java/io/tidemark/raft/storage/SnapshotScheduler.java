@@ -209,13 +209,13 @@ public final class SnapshotScheduler implements AutoCloseable {
     }
 
     /**
-     * Takes a snapshot that includes {@code wanted}, unless one exists, then waits for it and publishes it. The
+     * Takes a snapshot that includes {@code wanted}, unless one exists, then waits for it. The
      * snapshot starts after a pause as long as the previous one took, so repeated requests use at most half of the
      * time. The pause is capped at a quarter of {@code longest}, to leave time for a large snapshot.
      *
      * @param wanted an applied index
      * @return the saved index
-     * @throws IOException with the reason why the snapshot was not taken or not published
+     * @throws IOException with the reason why the snapshot was not taken
      */
     public long saveRequested(long wanted, Duration longest) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + longest.toNanos();
@@ -240,7 +240,6 @@ public final class SnapshotScheduler implements AutoCloseable {
                         "the snapshot did not finish within " + longest.toSeconds() + " s, see the node's log");
             }
         }
-        publisher.publishNow(longest);
         return savedIndex();
     }
 

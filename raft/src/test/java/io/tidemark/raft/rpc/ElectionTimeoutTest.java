@@ -16,7 +16,15 @@ class ElectionTimeoutTest {
 
     @BeforeEach
     void atALargeSite() {
+        timeout.watchGroup("own");
         timeout.watchSite(() -> true);
+    }
+
+    @Test
+    void aHigherTermOfAnotherClusterIsIgnored() {
+        timeout.leaderSent("other", 99, () -> true);
+
+        assertThat(afterSilences(30, 250, 30, 200)).isEqualTo(800);
     }
 
     @Test
@@ -79,7 +87,7 @@ class ElectionTimeoutTest {
     private int afterSilences(int... millis) {
         for (int silence : millis) {
             now += silence * MILLIS;
-            timeout.leaderSent(term, () -> open);
+            timeout.leaderSent("own", term, () -> open);
         }
         return timeout.millis(300);
     }

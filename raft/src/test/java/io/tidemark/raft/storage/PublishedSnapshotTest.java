@@ -86,6 +86,15 @@ class PublishedSnapshotTest {
     }
 
     @Test
+    void theFileIsNotCopiedIfThatLeavesNoRoomForTheLog() throws Exception {
+        long free = Files.size(directory.publishedFile()) + (1 << 20);
+
+        PublishedSnapshot.adopt(directory, snapshots -> free);
+
+        assertThat(NewestSnapshot.find(directory).orElseThrow().index()).isOne();
+    }
+
+    @Test
     void aNewerSnapshotWins() throws Exception {
         snapshots.apply("topic", 8);
         snapshots.take();

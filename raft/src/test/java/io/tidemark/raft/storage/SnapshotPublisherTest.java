@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 class SnapshotPublisherTest {
 
@@ -98,6 +101,52 @@ class SnapshotPublisherTest {
         assertThat(directory.snapshots().resolve("snapshot_2").resolve(DataDirectory.OFFSETS_FILE))
                 .as("Raft's own")
                 .hasContent(content(2));
+    }
+
+    @Test
+    void anEditIsKeptAsideButTheNodesOwnFileIsNot() throws Exception {
+        Path kept = directory.publishedFile().resolveSibling("consumerOffset.json.edited-1");
+        try (SnapshotFixture snapshots = new SnapshotFixture(directory)) {
+            for (int offset = 1; offset <= 2; offset++) {
+                snapshots.apply("topic", offset);
+                snapshots.take();
+                publishOnce();
+            }
+        }
+        assertThat(kept).doesNotExist();
+        String own = Files.readString(directory.publishedFile());
+        String edited = own.replace("\"0\":2", "\"0\":7");
+        Files.writeString(directory.publishedFile(), edited);
+
+        publishOnce();
+
+        assertThat(kept).hasContent(edited);
+        assertThat(directory.publishedFile()).hasContent(own);
+    }
+
+    @Test
+    void publishesToAnotherFileSystem(@TempDir(factory = InMemory.class) Path volume) throws Exception {
+        Path config = DurableFiles.directoryOf(directory.publishedFile());
+        Files.deleteIfExists(config);
+        Files.createSymbolicLink(config, volume);
+        snapshot(1);
+
+        publishOnce();
+
+        assertThat(troubles.lines()).isEmpty();
+        assertThat(volume.resolve(DataDirectory.OFFSETS_FILE)).hasContent(content(1));
+    }
+
+    /** Linux has a second file system at /dev/shm. */
+    static final class InMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            Path memory = Path.of("/dev/shm");
+            return Files.isWritable(memory)
+                    ? Files.createTempDirectory(memory, "tidemark")
+                    : Files.createTempDirectory("tidemark");
+        }
     }
 
     @Test

@@ -17,11 +17,15 @@ public record FailoverNote(String event, String from, String master, String outc
     private static final Pattern SURVIVORS =
             Pattern.compile(" \\(master=(\\S+) skips=([0-9]{1,15}) mode=(full|observe)[ )]");
 
+    /** An observer's fact "avoided" is 0, and only its sentence has the estimate. */
+    private static final Pattern ESTIMATE = Pattern.compile("would have saved ([0-9]{1,15}) ");
+
     /** Parses a note's text or its event's reason. Returns empty for any other text. */
     public static Optional<FailoverNote> parse(String text) {
         Matcher facts = TAKEOVER.matcher(text);
         if (facts.find()) {
-            long repeats = Math.max(0, Long.parseLong(facts.group(4)));
+            Matcher estimate = ESTIMATE.matcher(text);
+            long repeats = Math.max(0, Long.parseLong(estimate.find() ? estimate.group(1) : facts.group(4)));
             return Optional.of(
                     new FailoverNote(facts.group(1), facts.group(2), facts.group(3), facts.group(5), repeats, 0));
         }

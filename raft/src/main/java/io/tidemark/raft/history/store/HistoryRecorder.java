@@ -14,6 +14,7 @@ import io.tidemark.core.offset.TableSummary;
 import io.tidemark.raft.apply.AppliedEntries;
 import io.tidemark.raft.apply.EntryChanges;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -50,6 +51,12 @@ final class HistoryRecorder implements AppliedEntries {
 
     /** The index of the last announced entry or loaded snapshot. */
     private volatile long announcedIndex;
+
+    /** The index of the last queued event. Guarded by this. */
+    private long eventIndex;
+
+    /** The events up to this index are on disk. Written by the writer's thread only. */
+    private volatile long durableIndex;
 
     /** The table before the last announced entry. Used by the state machine thread only. */
     private TableSummary before = TableSummary.EMPTY;
@@ -120,6 +127,7 @@ final class HistoryRecorder implements AppliedEntries {
         if (!recording) {
             return;
         }
+        eventIndex = event.at().index();
         if (!queueEvent(EVENT_BYTES + CHANGE_BYTES * changes.size(), store -> store.addEvent(event, changes))) {
             overflow();
         } else if (event.truncated()) {
@@ -130,8 +138,19 @@ final class HistoryRecorder implements AppliedEntries {
     }
 
     @Override
-    public synchronized void snapshotSaving(long index) {
+    public synchronized CompletableFuture<?> snapshotSaving(long index) {
+        Mark saved = Mark.of(table.summary());
+        if (recording && eventIndex > durableIndex) {
+            // A call also ends the pauses of a sample before which the events wait.
+            return writer.call(store -> recorded(store, saved));
+        }
         fileSaved(table.summary(), () -> {});
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private void recorded(HistoryStore store, Mark saved) throws RocksDBException {
+        store.recorded(saved);
+        durableIndex = Math.max(durableIndex, saved.index());
     }
 
     @Override
@@ -140,7 +159,7 @@ final class HistoryRecorder implements AppliedEntries {
         if (recording) {
             // If the queue is full, the next event stops the recording and notes its end.
             boolean unused = queueEvent(EVENT_BYTES, store -> {
-                store.recorded(saved);
+                recorded(store, saved);
                 durable.run();
             });
         } else if (state.formatLevel() < FormatLevel.HISTORY) {

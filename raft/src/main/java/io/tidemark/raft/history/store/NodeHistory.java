@@ -277,7 +277,7 @@ public final class NodeHistory implements History, AutoCloseable {
     public void close() {
         filler.close();
         reads.close();
-        writer.recorder().snapshotSaving(table.summary().index());
+        writer.recorder().fileSaved(table.summary(), () -> {});
         writer.close();
     }
 }
