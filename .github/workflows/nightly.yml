@@ -52,6 +52,21 @@ jobs:
             target/scenarios/**/*.log
             fuzz/target/crash-*
 
+  mutations:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: mvn -B package -pl broker -am -Pmutations -Dtest=DecisionTest -Dsurefire.failIfNoSpecifiedTests=false
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: mutations
+          path: broker/target/pit-reports
+
   image:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

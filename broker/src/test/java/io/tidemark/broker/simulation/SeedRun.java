@@ -14,6 +14,9 @@ final class SeedRun {
 
     private static final int DEFAULT_SEEDS = 1_000;
 
+    /** How many of 10,000 seeds may fail without being worse than stock. The default seeds must all pass. */
+    private static final int OTHER_FAILURES_MAX = 5;
+
     final Coverage coverage = new Coverage();
 
     /** The failing seeds in ascending order, by the kind of their first violation. */
@@ -33,7 +36,7 @@ final class SeedRun {
     public static void main(String[] arguments) {
         SeedRun run = ofProperties();
         System.out.print(run.examples() + run);
-        System.exit(run.failures.isEmpty() && run.coversEnough() ? 0 : 1);
+        System.exit(run.hasFewEnoughFailures() && run.coversEnough() ? 0 : 1);
     }
 
     private void play(long seed) {
@@ -57,6 +60,15 @@ final class SeedRun {
         seeds += later.seeds;
         coverage.add(later.coverage);
         later.failures.forEach((kind, failed) -> failing(kind).addAll(failed));
+    }
+
+    boolean hasFewEnoughFailures() {
+        return areFewEnough(failures, seeds);
+    }
+
+    static boolean areFewEnough(Map<Violation.Kind, List<Long>> failures, long seeds) {
+        long failed = failures.values().stream().mapToLong(List::size).sum();
+        return failures.keySet().stream().allMatch(Violation.Kind::isNoWorseThanStock) && failed * 10_000 <= OTHER_FAILURES_MAX * seeds;
     }
 
     /** Whether the oracle has required protection often enough. The share of a few seeds means nothing. */

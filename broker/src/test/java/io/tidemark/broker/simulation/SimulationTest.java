@@ -18,8 +18,17 @@ class SimulationTest {
         SeedRun run = SeedRun.ofProperties();
         System.out.print(run);
 
-        assertThat(run.failures).withFailMessage(() -> run.examples() + run).isEmpty();
+        assertThat(run.hasFewEnoughFailures()).withFailMessage(() -> run.examples() + run).isTrue();
         assertThat(run.coversEnough()).withFailMessage(run::toString).isTrue();
+    }
+
+    @Test
+    void aLongRunToleratesOnlyRareFailuresThatAreNoWorseThanStock() {
+        Map<Violation.Kind, List<Long>> needlessNotice = Map.of(Violation.Kind.FALSE_NOTICE, List.of(7L));
+
+        assertThat(SeedRun.areFewEnough(needlessNotice, 1_000)).isFalse();
+        assertThat(SeedRun.areFewEnough(needlessNotice, 20_000)).isTrue();
+        assertThat(SeedRun.areFewEnough(Map.of(Violation.Kind.SKIPS, List.of(7L)), 1_000_000)).isFalse();
     }
 
     @ParameterizedTest

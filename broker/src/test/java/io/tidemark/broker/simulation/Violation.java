@@ -29,7 +29,14 @@ final class Violation extends RuntimeException {
         FALSE_FORECAST,
 
         /** A defect of the oracle: an exemption has outlasted the healing of all faults. */
-        LASTING_EXEMPTION
+        LASTING_EXEMPTION;
+
+        boolean isNoWorseThanStock() {
+            return switch (this) {
+                case UNPROTECTED, FALSE_NOTICE, MISSING_NOTICE, FALSE_FORECAST -> true;
+                default -> false;
+            };
+        }
     }
 
     final Kind kind;

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.duplicates;
 
+import io.tidemark.scenarios.duplicates.DuplicatesTable.Kill;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Scenario;
@@ -51,7 +52,7 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
     @Override
     public void run(Stage stage) throws Exception {
         Stage.Script<Deployment> deploy = failure.start(stage);
-        Map<BrokerKind, List<Integer>> duplicates = new EnumMap<>(BrokerKind.class);
+        Map<BrokerKind, List<Kill>> duplicates = new EnumMap<>(BrokerKind.class);
         for (BrokerKind kind : kinds) {
             Side side = stage.side(kind);
             Deployment deployment = deploy.run(side);
@@ -61,10 +62,10 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
         table.add(failure, duplicates);
     }
 
-    private List<Integer> count(Side side, Deployment deployment) throws Exception {
+    private List<Kill> count(Side side, Deployment deployment) throws Exception {
         Traffic traffic = deployment.traffic();
         int kills = side.stage().options().kills();
-        List<Integer> duplicates = new ArrayList<>();
+        List<Kill> duplicates = new ArrayList<>();
         for (int kill = 0; kill < kills; kill++) {
             Broker master = deployment.repair();
             traffic.start();
@@ -83,7 +84,7 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
             Tally after = traffic.drain(successor);
             traffic.consumer().kill();
             int repeated = after.since(before).duplicates();
-            duplicates.add(repeated);
+            duplicates.add(new Kill(repeated, after.skipped(), rate));
             String result = "%s, kill %d at %d messages/s: %d messages consumed twice, %d skipped"
                     .formatted(side.kind().title(), kill + 1, rate, repeated, after.skipped());
             int overrun = failure == Failure.SURVIVING_PUSH ? consumedButLost(traffic, successor) : 0;
