@@ -146,7 +146,7 @@ public final class QueueReport {
         return fits;
     }
 
-    /** @param pulled the offset after the last message that the queue's consumer has pulled */
+    /** Adds a queue whose consumer has pulled the messages before an offset. */
     public void read(int queueId, long pulled, ReadAhead meaning) {
         details.read(queueId, pulled, meaning);
     }

@@ -68,7 +68,8 @@ final class SeedRun {
 
     static boolean areFewEnough(Map<Violation.Kind, List<Long>> failures, long seeds) {
         long failed = failures.values().stream().mapToLong(List::size).sum();
-        return failures.keySet().stream().allMatch(Violation.Kind::isNoWorseThanStock) && failed * 10_000 <= OTHER_FAILURES_MAX * seeds;
+        return failures.keySet().stream().allMatch(Violation.Kind::isNoWorseThanStock)
+                && failed * 10_000 <= OTHER_FAILURES_MAX * seeds;
     }
 
     /** Whether the oracle has required protection often enough. The share of a few seeds means nothing. */

@@ -1,5 +1,7 @@
 package io.tidemark.broker.simulation;
 
+import java.util.List;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.OptionalLong;
@@ -18,7 +20,9 @@ class SimulationTest {
         SeedRun run = SeedRun.ofProperties();
         System.out.print(run);
 
-        assertThat(run.hasFewEnoughFailures()).withFailMessage(() -> run.examples() + run).isTrue();
+        assertThat(run.hasFewEnoughFailures())
+                .withFailMessage(() -> run.examples() + run)
+                .isTrue();
         assertThat(run.coversEnough()).withFailMessage(run::toString).isTrue();
     }
 
@@ -28,7 +32,8 @@ class SimulationTest {
 
         assertThat(SeedRun.areFewEnough(needlessNotice, 1_000)).isFalse();
         assertThat(SeedRun.areFewEnough(needlessNotice, 20_000)).isTrue();
-        assertThat(SeedRun.areFewEnough(Map.of(Violation.Kind.SKIPS, List.of(7L)), 1_000_000)).isFalse();
+        assertThat(SeedRun.areFewEnough(Map.of(Violation.Kind.SKIPS, List.of(7L)), 1_000_000))
+                .isFalse();
     }
 
     @ParameterizedTest

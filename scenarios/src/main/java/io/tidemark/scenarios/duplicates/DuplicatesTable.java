@@ -1,5 +1,8 @@
 package io.tidemark.scenarios.duplicates;
 
+import java.util.DoubleSummaryStatistics;
+import java.util.stream.Stream;
+import java.util.function.ToLongFunction;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.testkit.table.Table;
 import java.util.ArrayList;
@@ -37,16 +40,20 @@ public final class DuplicatesTable {
             table.row(row(failure.title(), kinds, Kill::repeated));
             table.row(row("  skipped", kinds, Kill::skipped));
             table.row(row("  at messages/s", kinds, Kill::rate));
-            DoubleSummaryStatistics rates = kinds.values().stream().mapToDouble(kills -> median(sorted(kills, Kill::rate))).summaryStatistics();
+            DoubleSummaryStatistics rates = kinds.values().stream()
+                    .mapToDouble(kills -> median(sorted(kills, Kill::rate)))
+                    .summaryStatistics();
             if (rates.getMin() < 0.8 * rates.getMax()) {
-                warnings.add("NOT COMPARABLE: the rates of '" + failure.title() + "' differ by more than a fifth. Run it again on an idle machine.");
+                warnings.add("NOT COMPARABLE: the rates of '" + failure.title()
+                        + "' differ by more than a fifth. Run it again on an idle machine.");
             }
         });
         return Stream.concat(table.text().stream(), warnings.stream()).toList();
     }
 
     private static List<String> row(String title, Map<BrokerKind, List<Kill>> kinds, ToLongFunction<Kill> figure) {
-        return Stream.concat(Stream.of(title), kinds.values().stream().map(kills -> cell(sorted(kills, figure)))).toList();
+        return Stream.concat(Stream.of(title), kinds.values().stream().map(kills -> cell(sorted(kills, figure))))
+                .toList();
     }
 
     private static long[] sorted(List<Kill> kills, ToLongFunction<Kill> figure) {
@@ -60,6 +67,9 @@ public final class DuplicatesTable {
     private static String cell(long[] sorted) {
         String median = Table.number(median(sorted), 0);
         long highest = sorted[sorted.length - 1];
-        return sorted[0] == highest ? median : "%s (%s to %s)".formatted(median, Table.number((double) sorted[0], 0), Table.number((double) highest, 0));
+        return sorted[0] == highest
+                ? median
+                : "%s (%s to %s)"
+                        .formatted(median, Table.number((double) sorted[0], 0), Table.number((double) highest, 0));
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.duplicates;
 
+import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.scenarios.duplicates.DuplicatesTable.Kill;
@@ -24,7 +25,8 @@ class DuplicatesTableTest {
                 .containsExactly(
                         List.of("messages consumed twice", "stock", "tuned stock", "Tidemark"),
                         List.of("controller switch-over", "700 (200 to 2,200)", "25 (10 to 40)", "7"),
- List.of("skipped", "0", "0", "0"), List.of("at messages/s", "200", "200", "200"));
+                        List.of("skipped", "0", "0", "0"),
+                        List.of("at messages/s", "200", "200", "200"));
     }
 
     @Test
@@ -40,15 +42,17 @@ class DuplicatesTableTest {
                         List.of("power cut of a single broker", "400", "3"));
     }
 
-@Test
-void ratesThatDifferByMoreThanAFifthAreFlagged() {
-  DuplicatesTable table = new DuplicatesTable();
-  table.add(Failure.CONTROLLER, Map.of(BrokerKind.PLUGIN, List.of(new Kill(5, 0, 159)), BrokerKind.STOCK, kills(1_133)));
+    @Test
+    void ratesThatDifferByMoreThanAFifthAreFlagged() {
+        DuplicatesTable table = new DuplicatesTable();
+        table.add(
+                Failure.CONTROLLER,
+                Map.of(BrokerKind.PLUGIN, List.of(new Kill(5, 0, 159)), BrokerKind.STOCK, kills(1_133)));
 
-  assertThat(table.lines()).last().asString().startsWith("NOT COMPARABLE");
-}
+        assertThat(table.lines()).last().asString().startsWith("NOT COMPARABLE");
+    }
 
-private static List<Kill> kills(long... repeated) {
-  return LongStream.of(repeated).mapToObj(each -> new Kill(each, 0, 200)).toList();
-}
+    private static List<Kill> kills(long... repeated) {
+        return LongStream.of(repeated).mapToObj(each -> new Kill(each, 0, 200)).toList();
+    }
 }
