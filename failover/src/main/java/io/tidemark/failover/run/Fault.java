@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public interface Fault {
 
-    /** Returns the id of the fault in docs/internals/fault-testing.md, such as F2. */
+    /** Returns the id of the fault in {@code scripts/failover list}, such as F2. */
     String id();
 
     /** Returns a short description. */

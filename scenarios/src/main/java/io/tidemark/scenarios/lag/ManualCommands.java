@@ -26,6 +26,7 @@ record ManualCommands(Stage stage, Broker broker) {
 
     private static final String EXAMPLE_REVISION = "\\b48211\\b";
     private static final String EXAMPLE_TIME = "2026-12-01T14:00:00Z|'90m ago'";
+    private static final String EXAMPLE_IDLE = "--idle 30d";
 
     private static final String BROKER_FILE = "consumerOffset.json";
     private static final long OFFSET = 1_100;
@@ -33,6 +34,8 @@ record ManualCommands(Stage stage, Broker broker) {
     /** Requires a topic with one queue of more than 1,100 messages. */
     void check() throws IOException, InterruptedException, TidemarkException {
         broker.admin().createGroup(GROUP);
+        broker.admin().createGroup("test-abandoned");
+        broker.admin().commit(TOPIC, "test-abandoned", 0, 0);
         OperatorTools tools = new OperatorTools(stage);
         for (ManualPage page : ManualPage.forUsers()) {
             long revision = prepare();
@@ -46,7 +49,7 @@ record ManualCommands(Stage stage, Broker broker) {
             String time = Instant.now().toString();
             for (String command : page.commands()) {
                 String line = command.replaceAll(EXAMPLE_REVISION, Long.toString(revision))
-                        .replaceAll(EXAMPLE_TIME, time);
+                        .replaceAll(EXAMPLE_TIME, time).replace(EXAMPLE_IDLE, "--idle 1s");
                 stage.report().check(page.name() + ": " + command, () -> {
                     OperatorTools.Output output = tools.shell(line, 0);
                     if (line.startsWith("tidemark offsets reset")) {
