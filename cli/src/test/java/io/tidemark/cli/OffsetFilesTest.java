@@ -87,6 +87,25 @@ class OffsetFilesTest {
                 .contains("\"positions\":4");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"42|0|1 backwards", "4.5|1|expected a whole number", "-3|1|is invalid", "4 2|1|is not valid JSON"})
+    void anEditedTidemarkFileIsImportedOnRequest(String offset, int exitCode, String message) throws IOException {
+        fill();
+        Path file = directory.resolve("consumerOffset.json");
+        command("export " + file + " --format tidemark");
+        Files.writeString(file, Files.readString(file).replace("{\"0\":50}", "{\"0\":" + offset + "}"));
+        String line = "import " + file + " --allow-backwards --execute";
+        assertThat(command(line).exitCode()).isOne();
+
+        CommandRun result = command(line + " --edited");
+
+        assertThat(result.err()).contains(message);
+        assertThat(result.exitCode()).isEqualTo(exitCode);
+        assertThat(node.offset("broker-b", "orders", "billing", 0)).isEqualTo(exitCode == 0 ? 42 : 50);
+    }
+
     @Test
     void exportInTidemarkFormatMarksHeldPositions() throws IOException {
         fill();

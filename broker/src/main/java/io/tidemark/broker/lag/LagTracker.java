@@ -34,8 +34,6 @@ public final class LagTracker {
 
     private static final long LOOKUP_MILLIS_MAX = 250;
 
-    private static final String RETRY_PREFIX = "%RETRY%";
-
     private final Supplier<Map<String, ? extends Map<Integer, Long>>> table;
     private final Queues queues;
     private final SentResets resets;
@@ -213,11 +211,9 @@ public final class LagTracker {
         return subscriptions.getOrDefault(row.group(), Subscriptions.UNKNOWN);
     }
 
-    /** Whether a row's group runs without its topic. The retry topic of POP, such as %RETRY%group_topic, follows its topic. */
+    /** Whether a row's group runs without its topic. */
     private boolean isDropped(TrackedRow row, long now, boolean hasProxy) {
-        String retry = RETRY_PREFIX + row.group();
-        boolean isPopRetry = row.topic().startsWith(retry + '_') || row.topic().startsWith(retry + '+');
-        String topic = isPopRetry ? row.topic().substring(retry.length() + 1) : row.topic();
+        String topic = row.subscribedTopic();
         return subscriptions(row).excludes(topic)
                 && !rows.getOrDefault(RowNames.of(topic, row.group()), row).isInUse(now, hasProxy);
     }
@@ -240,9 +236,7 @@ public final class LagTracker {
             return true;
         }
         Set<String> subscribed = queues.subscribedTopics(row.group());
-        return row.topic().startsWith(RETRY_PREFIX + row.group())
-                ? !subscribed.isEmpty() || group(row, now).isInUse()
-                : subscribed.contains(row.topic());
+        return row.isRetry() ? !subscribed.isEmpty() || group(row, now).isInUse() : subscribed.contains(row.topic());
     }
 
     /** Does the lookups that have waited longest, and then continues those whose filter has more to compare. */

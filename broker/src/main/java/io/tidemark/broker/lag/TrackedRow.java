@@ -36,6 +36,8 @@ final class TrackedRow {
     private final String key;
     private final String topic;
     private final String group;
+    private final boolean isRetry;
+    private final String subscribedTopic;
 
     /** By queue id, for the topic's readable queues; -1 if the row has no offset there. */
     private long[] offsets = {};
@@ -73,6 +75,10 @@ final class TrackedRow {
         this.key = key;
         this.topic = RowNames.topic(key);
         this.group = RowNames.group(key);
+        String retry = "%RETRY%" + group;
+        this.isRetry = topic.startsWith(retry);
+        boolean isPopRetry = topic.startsWith(retry + '_') || topic.startsWith(retry + '+');
+        this.subscribedTopic = isPopRetry ? topic.substring(retry.length() + 1) : topic;
     }
 
     String key() {
@@ -85,6 +91,15 @@ final class TrackedRow {
 
     String group() {
         return group;
+    }
+
+    boolean isRetry() {
+        return isRetry;
+    }
+
+    /** Returns the topic by which consumers name this row. The retry topic of POP, such as %RETRY%group_topic, follows its topic. */
+    String subscribedTopic() {
+        return subscribedTopic;
     }
 
     /** Records a consumer's request for this row. */

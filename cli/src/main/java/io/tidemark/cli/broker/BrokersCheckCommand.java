@@ -119,8 +119,8 @@ final class BrokersCheckCommand implements Callable<Integer> {
                 }
                 obstacles = brokers.stream()
                         .filter(check -> !passes(check))
-                        .map(BrokerCheck::verdict)
-                        .map(broker -> broker.broker() + " is " + broker.verdict() + " (" + broker.kind() + ")")
+                        .map(check -> check.verdict().broker() + " is " + VerdictRows.word(check) + " ("
+                                + check.verdict().kind() + ")")
                         .toList();
             } catch (UnavailableException | BusyException e) {
                 if (System.nanoTime() - startNanos >= wait.toNanos()) {

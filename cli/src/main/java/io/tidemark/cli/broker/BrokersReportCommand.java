@@ -36,7 +36,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Shows what Tidemark gains, or would gain in full mode.",
             "The report has the brokers with and without the plug-in, the messages that a failover would repeat by broker and for the"
-                    + " top groups, the groups that gain nothing, and the failovers so far. CSV has only the brokers."
+                    + " top groups, the groups that gain less or nothing, and the failovers so far. CSV has only the brokers."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark brokers report")
@@ -138,14 +138,16 @@ final class BrokersReportCommand implements Callable<Integer> {
                 }
             }
         }
-        heading("Groups that would not gain");
+        heading("Groups that gain less, or nothing");
         report.noGain().forEach(each -> terminal.paragraph(2, each.broker() + ", " + groups(each) + ": " + each.why()));
         if (report.noGain().isEmpty()) {
             terminal.paragraph(2, covered < checks.size() ? "None on the covered brokers." : "None.");
         }
         printFailovers(report.failovers());
-        terminal.say(
-                "The repeats count consumers that restart or rebalance. A node starts its period again when it restarts.");
+        heading("What the figures count");
+        terminal.paragraph(
+                2,
+                "They are differences of committed offsets, for consumers that restart or rebalance. So they include the messages that a group's filter leaves out. They omit what a consumer has read but not committed, and the commits of the last moment, which repeat with Tidemark too. A node starts its period again when it restarts.");
     }
 
     private void printBrokers(GainReport report) throws IOException {
@@ -191,7 +193,7 @@ final class BrokersReportCommand implements Callable<Integer> {
                     if (some.size() > 1) {
                         terminal.paragraph(
                                 2,
-                                "In all " + some.size() + (observed ? " that were observed: " : " in full mode: ")
+                                (observed ? "Total in observe mode: " : "Total in full mode: ")
                                         + avoided(some, observed) + ".");
                     }
                 });

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads offset files of every {@linkplain FileFormat format}, which it detects from the content. */
 public final class PositionFileReader {
@@ -43,7 +44,12 @@ public final class PositionFileReader {
      * @throws CommandFailedException the file as a whole is unusable, or names its brokers itself although one is given
      */
     public PositionFile read(Path path, String broker) throws IOException, CommandFailedException {
-        return read(path, broker, false);
+        return read(path, broker, false, false);
+    }
+
+    /** Reads like {@link #read(Path, String)}, but accepts a Tidemark file that fails its checksum. */
+    public PositionFile readEdited(Path path, String broker) throws IOException, CommandFailedException {
+        return read(path, broker, false, true);
     }
 
     /**
@@ -51,10 +57,11 @@ public final class PositionFileReader {
      * caller uses the broker to select among the positions of any other file.
      */
     public PositionFile readForSelection(Path path, String broker) throws IOException, CommandFailedException {
-        return read(path, broker, true);
+        return read(path, broker, true, false);
     }
 
-    private PositionFile read(Path path, String broker, boolean selecting) throws IOException, CommandFailedException {
+    private PositionFile read(Path path, String broker, boolean selecting, boolean edited)
+            throws IOException, CommandFailedException {
         Path name = InputFile.name(path);
         HeapBudget budget = new HeapBudget(heapBytes);
         try (InputFile input = InputFile.open(path, budget)) {
@@ -62,6 +69,12 @@ public final class PositionFileReader {
                 return new CsvPositions(defaultBroker, broker, selecting, budget).read(input.path());
             }
             budget.addJson(input.path(), true);
+            Optional<List<Position>> unchecked = edited && broker.isEmpty()
+                    ? EditedSnapshot.read(input.path(), defaultBroker::inPositions)
+                    : Optional.empty();
+            if (unchecked.isPresent()) {
+                return new PositionFile(FileFormat.tidemark, true, unchecked.get(), new RefusedEntries(), List.of());
+            }
             OffsetFile file = new OffsetFileLoader().load(input.path());
             if (file instanceof OffsetFile.RocketMq rocketMq) {
                 RocketMqOffsets offsets = rocketMq.offsets();

@@ -88,6 +88,9 @@ final class OffsetsImportCommand implements Callable<Integer> {
             description = "Also move positions back, so that their consumers read messages again.")
     private boolean allowBackwards;
 
+    @Option(names = "--edited", description = "Accept a Tidemark file that was edited, and so fails its checksum.")
+    private boolean edited;
+
     @Option(names = "--skip-invalid", description = "Skip invalid entries and import the rest.")
     private boolean skipInvalid;
 
@@ -104,7 +107,8 @@ final class OffsetsImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         servers.checkBroker(broker);
-        PositionFile file = new PositionFileReader(servers.defaultBroker()).read(path, broker.orElse(""));
+        PositionFileReader reader = new PositionFileReader(servers.defaultBroker());
+        PositionFile file = edited ? reader.readEdited(path, broker.orElse("")) : reader.read(path, broker.orElse(""));
         file.messages(path).forEach(terminal::say);
         if (file.rejected().count() > 0) {
             terminal.say(

@@ -57,7 +57,6 @@ final class TableLayout {
             "rocketMqVersion",
             "pluginVersion",
             "client",
-            "time",
             "held",
             "applied",
             "lagTime");

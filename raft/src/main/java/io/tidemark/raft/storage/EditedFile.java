@@ -38,8 +38,8 @@ final class EditedFile {
         Files.copy(published, kept, StandardCopyOption.REPLACE_EXISTING);
         DurableFiles.sync(kept);
         LOG.warn(
-                "file={} was edited, replaced or damaged. A node takes no offsets from it, and has kept it as {}. To apply its"
-                        + " offsets, run: tidemark offsets import {}",
+                "file={} was edited, replaced or damaged. A node takes no offsets from it, and has kept it as {}. To plan importing its"
+                        + " offsets, run: tidemark offsets import --edited --allow-backwards {}",
                 published,
                 kept.getFileName(),
                 kept);

@@ -1,14 +1,14 @@
 package io.tidemark.scenarios.duplicates;
 
-import java.util.DoubleSummaryStatistics;
-import java.util.stream.Stream;
-import java.util.function.ToLongFunction;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.testkit.table.Table;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** The result of each kill, by failure and kind of broker. Owned by one thread. */
 public final class DuplicatesTable {

@@ -49,7 +49,8 @@ record ManualCommands(Stage stage, Broker broker) {
             String time = Instant.now().toString();
             for (String command : page.commands()) {
                 String line = command.replaceAll(EXAMPLE_REVISION, Long.toString(revision))
-                        .replaceAll(EXAMPLE_TIME, time).replace(EXAMPLE_IDLE, "--idle 1s");
+                        .replaceAll(EXAMPLE_TIME, time)
+                        .replace(EXAMPLE_IDLE, "--idle 1s");
                 stage.report().check(page.name() + ": " + command, () -> {
                     OperatorTools.Output output = tools.shell(line, 0);
                     if (line.startsWith("tidemark offsets reset")) {

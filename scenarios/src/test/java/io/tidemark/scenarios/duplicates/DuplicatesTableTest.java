@@ -1,12 +1,12 @@
 package io.tidemark.scenarios.duplicates;
 
-import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.scenarios.duplicates.DuplicatesTable.Kill;
 import io.tidemark.scenarios.run.BrokerKind;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DuplicatesTableTest {

@@ -203,6 +203,6 @@ function standing(cluster) {
     const spare = voters(cluster).filter((member) => member.reachable).length - majority(cluster);
     const tolerance = spare > 0
         ? `The cluster tolerates the loss of ${spare} ${spare === 1 ? "voter" : "voters"}.`
-        : "If one more voter is lost, nothing can be committed.";
+        : `If ${voters(cluster).length === 1 ? "the only" : "one more"} voter is lost, nothing can be committed.`;
     return `${cluster.leader} is the leader. ${responding(cluster)} ${tolerance}`;
 }
