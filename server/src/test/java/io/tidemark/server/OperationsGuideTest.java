@@ -14,12 +14,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows {@code docs/operating/install.md} to create the files and settings of a cluster with TLS and accounts. */
+/** Follows {@code install.md} and {@code secure.md} to create the files and settings of nodes that are not on loopback. */
 class OperationsGuideTest {
 
-    private static final Guide GUIDE = new Guide("operating/install.md");
+    private static final Guide INSTALL = new Guide("operating/install.md");
+    private static final Guide SECURE = new Guide("operating/secure.md");
 
-    /** Matches the settings that the page writes at installation, and those that it adds for TLS and accounts. */
+    /** Matches the settings that a page writes to a node's file. */
     private static final Pattern SETTINGS =
             Pattern.compile("/etc/tidemark/\\$NODE\\.conf <<END\n(.*?)END\n", Pattern.DOTALL);
 
@@ -28,16 +29,16 @@ class OperationsGuideTest {
 
     @Test
     void installedNodesRejectUnauthenticatedClients() throws Exception {
-        String unused = GUIDE.runCommands(directory);
+        String unused = SECURE.runCommands(directory);
         String files = directory.resolve("tidemark-tls").toString();
         for (String number : List.of("1", "2", "3")) {
             String address = "10.0.0." + number;
-            String settings = GUIDE.blocks(SETTINGS)
+            String settings = (INSTALL.blocks(SETTINGS) + SECURE.blocks(SETTINGS))
                     .replace("$NODE", "n" + number)
                     .replace("$ADDRESS", address)
                     .replace("/etc/tidemark/tls", files)
                     .replace("/etc/tidemark", files);
-            Path conf = Files.writeString(directory.resolve("tidemark.conf"), settings + "httpAddress=" + address);
+            Path conf = Files.writeString(directory.resolve("tidemark.conf"), settings);
 
             ServerSettings loaded = ServerSettings.load(conf, Map.of(), false);
             AccessControl access = AccessControl.by(loaded.accounts().orElseThrow(), new Troubles());

@@ -15,6 +15,7 @@ import io.tidemark.scenarios.safety.Repeats;
 import io.tidemark.scenarios.safety.SafetyScenarios;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.saves.SaveScenarios;
+import io.tidemark.scenarios.secure.SecureSite;
 import io.tidemark.scenarios.survivor.SurvivorScenarios;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.verdict.VerdictScenarios;
@@ -43,6 +44,7 @@ public final class ScenarioCatalog {
         all.add(new TidemarkOutage());
         all.addAll(LagScenario.all());
         all.addAll(ManualScenario.all());
+        all.add(new SecureSite());
         all.add(new PlaygroundTour());
         all.addAll(ReplicatedScenarios.all());
         all.add(controllerFailover(Distribution.V5_5_1));

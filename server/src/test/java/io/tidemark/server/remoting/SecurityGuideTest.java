@@ -39,9 +39,11 @@ class SecurityGuideTest {
 
     @Test
     void documentedCommandsAndSettingsServeATlsClient() throws Exception {
-        assertThat(TLS_GUIDE.runCommands(directory)).contains("n1.crt: OK", "billing.crt: OK");
+        String unused = new Guide("operating/secure.md").runCommands(directory);
+        Path files = directory.resolve("tidemark-tls");
+        assertThat(TLS_GUIDE.runCommands(files)).contains("n1.crt: OK", "billing.crt: OK");
         // Otherwise an application could impersonate a node to RocketMQ clients, which do not verify host names.
-        assertThat(PemFile.read(directory.resolve("billing.crt"))
+        assertThat(PemFile.read(files.resolve("billing.crt"))
                         .certificates()
                         .get(0)
                         .getExtendedKeyUsage())
@@ -53,7 +55,7 @@ class SecurityGuideTest {
                 members=n1=127.0.0.1:10912
                 storePathRootDir=data
                 listenPort=0
-                """ + TLS_GUIDE.blocks(SETTINGS).replace("/etc/tidemark/tls", directory.toString()));
+                """ + TLS_GUIDE.blocks(SETTINGS).replace("/etc/tidemark/tls", files.toString()));
         ServerSettings settings = ServerSettings.load(conf, Map.of(), false);
         assertThat(settings.http().tls().orElseThrow().clientAuth()).isEqualTo(ClientAuth.REQUIRE);
 
@@ -61,16 +63,15 @@ class SecurityGuideTest {
                 TidemarkConnection connection = TidemarkConnection.open(
                         new ServerAddress("127.0.0.1", served.listener.address().getPort()),
                         Duration.ofSeconds(20),
-                        TlsOptions.trusting(directory.resolve("ca.crt"))
-                                .withCertificate(directory.resolve("billing.crt"), directory.resolve("billing.key")))) {
+                        TlsOptions.trusting(files.resolve("ca.crt"))
+                                .withCertificate(files.resolve("billing.crt"), files.resolve("billing.key")))) {
             assertThat(connection.status().name()).isEqualTo("n1");
         }
     }
 
     @Test
     void documentedAndShippedAccountsAreValid() throws Exception {
-        assertThat(accounts(ACCOUNTS_GUIDE.blocks(ACCOUNTS)))
-                .containsExactly("billing", "audit", "monitor", "eu", "ops");
+        assertThat(accounts(ACCOUNTS_GUIDE.blocks(ACCOUNTS))).containsExactly("billing", "audit", "eu");
 
         String commented = Files.readString(Path.of("..", "conf", "accounts.conf"));
         String used = commented

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -57,7 +58,17 @@ public final class Browser implements AutoCloseable {
         return new InstalledProgram(PROGRAM).isThere();
     }
 
+    /** Opens a browser that accepts any certificate. */
     public static Browser open() throws IOException {
+        return open(Optional.empty());
+    }
+
+    /** Opens a browser that verifies certificates, and also trusts the CAs in the NSS database of a home directory. */
+    public static Browser openVerifying(Path home) throws IOException {
+        return open(Optional.of(home));
+    }
+
+    private static Browser open(Optional<Path> home) throws IOException {
         int port = new FreePorts().next(HOST);
         // Chromium leaves files behind, and creates a Unix socket whose path must be short.
         Path directory = Files.createTempDirectory(Path.of("/tmp"), "browser");
@@ -65,10 +76,11 @@ public final class Browser implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD); // its responses report the errors
         command.environment().put("TMPDIR", directory.toString());
-        command.environment().put("HOME", directory.toString());
+        command.environment().put("HOME", home.orElse(directory).toString());
+        command.environment().remove("XDG_DATA_HOME"); // would move the NSS database out of HOME
         Browser browser = new Browser(command.start(), directory, port);
         try {
-            browser.begin();
+            browser.begin(home.isEmpty());
         } catch (IOException | RuntimeException | Error e) {
             browser.close();
             throw e;
@@ -76,7 +88,7 @@ public final class Browser implements AutoCloseable {
         return browser;
     }
 
-    private void begin() throws IOException {
+    private void begin(boolean acceptAnyCertificate) throws IOException {
         await("chromedriver listens")
                 .atMost(ClusterNode.PATIENCE)
                 .ignoreExceptionsInstanceOf(IOException.class)
@@ -85,8 +97,8 @@ public final class Browser implements AutoCloseable {
         if ("root".equals(System.getProperty("user.name"))) {
             arguments.add("--no-sandbox"); // it does not start as root otherwise
         }
-        // Chromium does not trust the CAs that tests create.
-        Map<String, ?> options = Map.of("acceptInsecureCerts", true, "goog:chromeOptions", Map.of("args", arguments));
+        Map<String, ?> options =
+                Map.of("acceptInsecureCerts", acceptAnyCertificate, "goog:chromeOptions", Map.of("args", arguments));
         session = "/session/"
                 + ask("POST", "/session", Map.of("capabilities", Map.of("alwaysMatch", options)))
                         .get("sessionId")

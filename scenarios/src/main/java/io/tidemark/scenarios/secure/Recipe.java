@@ -1,0 +1,49 @@
+package io.tidemark.scenarios.secure;
+
+import io.tidemark.failover.report.Machine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A page under {@code docs/operating}, whose code blocks are taken in order. Owned by one thread. */
+final class Recipe {
+
+    private static final Pattern BLOCK = Pattern.compile("```\\w*\n(.*?)```", Pattern.DOTALL);
+
+    private final String name;
+    private final String text;
+    private final Queue<String> blocks = new ArrayDeque<>();
+
+    Recipe(String name) throws IOException {
+        this.name = name;
+        this.text = Files.readString(Machine.tree().resolve("docs/operating").resolve(name));
+        BLOCK.matcher(text).results().forEach(block -> blocks.add(block.group(1)));
+    }
+
+    /** Takes the next block, which must contain {@code expected}, so that no block runs on the wrong host. */
+    String next(String expected) {
+        String block = blocks.poll();
+        if (block == null || !block.contains(expected)) {
+            throw new IllegalStateException(name + ": expected a block with '" + expected + "', found " + block);
+        }
+        return block;
+    }
+
+    /** Returns the blocks that have not been taken. */
+    List<String> remaining() {
+        return List.copyOf(blocks);
+    }
+
+    /** Returns the first group of an expression's first match. A dot also matches a line break. */
+    String find(String expression) {
+        Matcher match = Pattern.compile(expression, Pattern.DOTALL).matcher(text);
+        if (!match.find()) {
+            throw new IllegalStateException(name + " has no match for " + expression);
+        }
+        return match.group(1);
+    }
+}
