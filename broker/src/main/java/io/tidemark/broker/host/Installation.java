@@ -140,11 +140,12 @@ public final class Installation {
         RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats, pulls);
         SentResets sent = new SentResets(table::rows, !settings.observes(), System::nanoTime);
         ResetHooks sentResets = new ResetHooks(controller, replicator, sent, pulls, broker.log()::isStatic, logger);
-        table.onReset((row, before, after) -> sentResets.sent(
+        table.onReset((row, before, after, change) -> sentResets.send(
                 row,
                 before,
                 after,
-                resets.usesServerSide() ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.SENT));
+                resets.usesServerSide() ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.SENT,
+                change));
         LagTracker lag = new LagTracker(table::rows, queues, sent, System::nanoTime, System::currentTimeMillis);
         SurvivorHooks survivors = new SurvivorHooks(
                 controller, replicator, new RocketMqSurvivorHost(controller, broker.log(), queues), logger);

@@ -57,10 +57,22 @@ final class ResetHooks {
         }
     }
 
-    /** Reports a reset. Consumers of a static topic never name the table's offsets, so its resets cannot be followed. */
+    /** Reports a reset that RocketMQ has made. */
     void sent(String row, Map<Integer, Long> before, Map<Integer, Long> after, SentResets.Delivery delivery) {
+        send(row, before, after, delivery, () -> {});
+    }
+
+    /** Makes a reset and follows it. Consumers of a static topic never name the table's offsets, so its resets cannot be followed. */
+    void send(
+            String row,
+            Map<Integer, Long> before,
+            Map<Integer, Long> after,
+            SentResets.Delivery delivery,
+            Runnable change) {
         if (RowNames.isReplicated(row) && !isStaticTopic.test(RowNames.topic(row))) {
-            resets.add(row, before, after, delivery);
+            resets.add(row, before, after, delivery, change);
+        } else {
+            change.run();
         }
     }
 

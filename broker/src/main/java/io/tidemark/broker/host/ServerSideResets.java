@@ -32,18 +32,15 @@ final class ServerSideResets implements ConsumerResets {
                 && ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")) {
             clearPullOffset.invoke(group, topic);
         }
-        // First, because a consumer that starts before its reset is assigned reads its first messages twice.
-        offsets.forEach((queueId, offset) -> {
-            assigned.put(ConsumerResets.key(row, queueId), offset);
-            manager.assignResetOffset(topic, group, queueId, offset);
-        });
         ReflectiveAccess.Call wakePop = ReflectiveAccess.method(
                 controller.getPopMessageProcessor(),
                 "notifyLongPollingRequestIfNeed",
                 String.class,
                 String.class,
                 int.class);
-        offsets.keySet().forEach(queueId -> {
+        offsets.forEach((queueId, offset) -> {
+            assigned.put(ConsumerResets.key(row, queueId), offset);
+            manager.assignResetOffset(topic, group, queueId, offset);
             controller.getPopInflightMessageCounter().clearInFlightMessageNum(topic, group, queueId);
             // A long poll on an idle queue would otherwise notice the reset only when it times out.
             controller.getPullRequestHoldService().notifyMessageArriving(topic, queueId, Long.MAX_VALUE);

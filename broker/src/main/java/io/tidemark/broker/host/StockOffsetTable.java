@@ -32,11 +32,11 @@ final class StockOffsetTable implements BrokerOffsets {
     /** The plug-in's row as such a manager has saved it. Guarded by the {@link TableMark}. */
     private Map<Integer, Long> savedFields = Collections.emptyMap();
 
-    private volatile ResetListener resetListener = (row, before, after) -> {};
+    private volatile ResetListener resetListener = (row, before, after, change) -> change.run();
 
-    /** Is told of a reset before consumers are. The maps are by queue id. */
+    /** Is told of a reset before it is made, and must run {@code change}, which makes it. The maps are by queue id. */
     interface ResetListener {
-        void reset(String row, Map<Integer, Long> before, Map<Integer, Long> after);
+        void reset(String row, Map<Integer, Long> before, Map<Integer, Long> after, Runnable change);
     }
 
     /** Must be called after the broker has loaded its offsets, and before it starts. */
@@ -124,9 +124,10 @@ final class StockOffsetTable implements BrokerOffsets {
     public void reset(String row, Map<Integer, Long> offsets) {
         Map<Integer, Long> live = table.get(row);
         Map<Integer, Long> before = live == null ? Collections.emptyMap() : new HashMap<>(live);
-        offsets.forEach((queueId, offset) -> commit(row, queueId, offset));
-        resetListener.reset(row, before, offsets);
-        resets.redirect(row, offsets);
+        resetListener.reset(row, before, offsets, () -> {
+            offsets.forEach((queueId, offset) -> commit(row, queueId, offset));
+            resets.redirect(row, offsets);
+        });
     }
 
     void onReset(ResetListener listener) {

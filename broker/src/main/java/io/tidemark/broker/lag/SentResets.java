@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows each reset until a consumer has continued from it, or has shown that it ignores it. Thread-safe; never blocks.
+ * Follows each reset until a consumer has continued from it, or has shown that it ignores it. Thread-safe.
  *
  * <p>RocketMQ forgets a reset once it has told the consumer, which still commits its old offset: with the very pull that is
  * told, and in some clients for another 10 s. A consumer that dies then takes the reset with it. Those commits are therefore
@@ -102,11 +102,17 @@ public final class SentResets {
         return rows.isEmpty();
     }
 
-    /** Adds a reset of some of a row's queues. It replaces their earlier resets. */
-    public synchronized void add(String row, Map<Integer, Long> before, Map<Integer, Long> after, Delivery delivery) {
+    /**
+     * Adds a reset of some of a row's queues. It replaces their earlier resets.
+     *
+     * @param change makes the reset. The row's pulls and commits wait for it, so that none sees the new offset without its redirection
+     */
+    public synchronized void add(
+            String row, Map<Integer, Long> before, Map<Integer, Long> after, Delivery delivery, Runnable change) {
         long now = nanoClock.getAsLong();
         after.forEach((queueId, to) -> rows.computeIfAbsent(row, first -> new HashMap<>())
                 .put(queueId, new Reset(before.getOrDefault(queueId, to), to, delivery, dropsCommits, now)));
+        change.run();
     }
 
     /** Records a pull of up to so many messages from an offset. Call it before {@link #commit} for the pull's commit. */

@@ -194,7 +194,7 @@ class QueueCausesTest {
 
     @Test
     void aLostResetIsReportedForAnHourEvenWithoutLag() {
-        resets.add(ROW, Map.of(0, 10L), Map.of(0, 5L), SentResets.Delivery.SENT);
+        resets.add(ROW, Map.of(0, 10L), Map.of(0, 5L), SentResets.Delivery.SENT, () -> {});
         after(45);
         assertThat(resets.commit(ROW, 0, 10, true, false)).isEqualTo(SentResets.Commit.LOSES_RESET);
         table.put(ROW, Map.of(0, 10L));

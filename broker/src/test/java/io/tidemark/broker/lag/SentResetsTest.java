@@ -4,6 +4,7 @@ import static io.tidemark.broker.lag.SentResets.Commit.DROP;
 import static io.tidemark.broker.lag.SentResets.Commit.LOSES_RESET;
 import static io.tidemark.broker.lag.SentResets.Commit.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.broker.lag.SentResets.Commit;
 import io.tidemark.broker.lag.SentResets.Delivery;
@@ -32,7 +33,7 @@ class SentResetsTest {
         if (delivery != Delivery.ONLY_SENT) {
             offsets.put(0, to);
         }
-        resets.add(ROW, Map.of(0, 300L), Map.of(0, to), delivery);
+        resets.add(ROW, Map.of(0, 300L), Map.of(0, to), delivery, () -> {});
     }
 
     private Commit commit(long offset) {
@@ -148,5 +149,19 @@ class SentResetsTest {
         resets.pulled(ROW, 0, 270, 32);
 
         assertThat(commit(300)).isEqualTo(STORE);
+    }
+
+    @Test
+    void aPullThatFindsTheNewOffsetWaitsUntilTheResetIsComplete() throws InterruptedException {
+        Thread consumer = new Thread(() -> resets.pulled(ROW, 0, 100, 32));
+
+        resets.add(ROW, Map.of(0, 300L), Map.of(0, 100L), Delivery.WITH_NEXT_PULL, () -> {
+            offsets.put(0, 100L);
+            consumer.start();
+            await().until(() -> consumer.getState() == Thread.State.BLOCKED);
+        });
+        consumer.join();
+
+        assertThat(commit(132)).isEqualTo(STORE);
     }
 }

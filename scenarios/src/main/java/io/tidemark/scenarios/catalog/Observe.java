@@ -100,7 +100,7 @@ record Observe() implements Scenario {
         report.target(
                 "estimate: %d, target about the %d duplicates".formatted(saved, duplicates), isNear(saved, duplicates));
         report.check("brokers history has the same estimate", () -> {
-            String history = new OperatorTools(stage).tidemark("brokers", "history", broker.name());
+            String history = new OperatorTools(stage).tidemark("brokers", "history", broker.name(), "--output=wide");
             requireContains(history, line.orElseThrow().group());
         });
     }

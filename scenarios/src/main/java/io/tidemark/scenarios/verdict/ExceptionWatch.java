@@ -34,8 +34,8 @@ record ExceptionWatch(Stage stage) {
                     "check",
                     "--wait=1m",
                     "--server=" + stage.tidemark().servers()));
-            String said = command.said();
-            stage.report().note(said);
+            stage.report().note(command.said());
+            String said = command.said().replaceAll("\\s+", " ");
             Report.requireEqual("the exit code", command.code(), 0);
             Report.requireEqual("the figure is unqualified", said.contains(" with it."), groupsByKind.isEmpty());
             Report.requireEqual("exceptions are mentioned", said.contains("exception"), !groupsByKind.isEmpty());

@@ -55,7 +55,7 @@ class Ipv6ClusterTest {
             long unused = Patience.untilResponse(() -> client.commit(new Position(KEY, 4_711)));
         }
         assertThat(run("groups", "describe", "billing", "--server", server)).containsPattern("4,?711");
-        assertThat(run("cluster", "status", "--server", server))
+        assertThat(run("cluster", "status", "--output=wide", "--server", server))
                 .contains(addresses(cluster.nodes()).split(",", -1));
         HttpTestClient http = new HttpTestClient(new InetSocketAddress(
                 follower.httpAddress().host(), follower.httpAddress().port()));

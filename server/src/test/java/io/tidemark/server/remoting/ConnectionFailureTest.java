@@ -154,8 +154,8 @@ class ConnectionFailureTest {
                 .hasMessageContainingAll(address.toString(), cause)
                 .hasMessageNotContaining("Exception");
 
-        List<String> words =
-                new ArrayList<>(List.of("cluster", "status", "--answer-timeout=30", "--server=" + address));
+        List<String> words = new ArrayList<>(
+                List.of("cluster", "status", "--answer-timeout=30", "--output=wide", "--server=" + address));
         ca.ifPresent(file -> words.add("--tls-ca=" + file));
         StringWriter printed = new StringWriter();
         Terminal terminal = new Terminal(new PrintWriter(printed), new PrintWriter(printed), false, Map.of());
