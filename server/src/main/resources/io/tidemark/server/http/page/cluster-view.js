@@ -51,6 +51,14 @@ export class ClusterView {
         }
     }
 
+    /** Keeps the summary from contradicting the views until the next poll of the cluster. */
+    showVerdicts(verdicts) {
+        if (this.#last !== null) {
+            this.#last = this.#last.with(-1, verdicts);
+            showVerdict(judge(...this.#last, this.#groups));
+        }
+    }
+
     showSilence() {
         this.#last = null;
         document.body.classList.add("outdated");

@@ -64,6 +64,7 @@ async function lookAtCluster(signal) {
 
 async function refreshVerdicts(signal) {
     await brokersView.refresh(signal);
+    clusterView.showVerdicts(brokersView.verdicts());
     overviewView.show({verdicts: brokersView.verdicts()});
     reportView.showVerdicts(brokersView.verdicts());
 }
