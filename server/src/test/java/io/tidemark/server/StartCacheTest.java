@@ -47,7 +47,7 @@ class StartCacheTest {
         }
         Files.write(
                 bin.resolve("lib/cli.classlist"), List.of("# A comment", "java/lang/Object", "no/longer/There", MAIN));
-        Path source = Files.writeString(directory.resolve("TidemarkMain.java"), """
+        pack(jar, MAIN, """
                 package io.tidemark.cli;
                 public class TidemarkMain {
                     public static void main(String[] arguments) {
@@ -55,12 +55,17 @@ class StartCacheTest {
                     }
                 }
                 """);
+    }
+
+    private void pack(Path target, String name, String code) throws IOException {
+        Path source =
+                Files.writeString(directory.resolve(Path.of(name + ".java").getFileName()), code);
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(null, null, null, "-d", directory.toString(), source.toString()))
                 .isZero();
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-            out.putNextEntry(new JarEntry(MAIN + ".class"));
-            Files.copy(directory.resolve(MAIN + ".class"), out);
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(target))) {
+            out.putNextEntry(new JarEntry(name + ".class"));
+            Files.copy(directory.resolve(name + ".class"), out);
         }
     }
 
@@ -102,7 +107,17 @@ class StartCacheTest {
 
     @Test
     void aNodesEntryWithATruncatedLibraryIsRebuilt() throws Exception {
-        bin = Path.of("../scripts").toAbsolutePath();
+        Files.write(bin.resolve("lib/server.classlist"), List.of("java/lang/Object"));
+        Path server = Files.createDirectory(jar.resolveSibling("server")).resolve("server.jar");
+        pack(server, "io/tidemark/raft/storage/RocksDbLibrary", """
+                package io.tidemark.raft.storage;
+                import java.nio.file.*;
+                public class RocksDbLibrary {
+                    public static void main(String[] arguments) throws Exception {
+                        Files.write(Path.of(arguments[0], System.mapLibraryName("rocksdbjni")), new byte[1_000]);
+                    }
+                }
+                """);
         assertThat(run("start-cache", "server").waitFor()).isZero();
         Path library = entries().get(0).resolve(System.mapLibraryName("rocksdbjni"));
         long bytes = Files.size(library);
