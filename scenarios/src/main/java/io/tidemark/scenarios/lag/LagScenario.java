@@ -198,6 +198,8 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
         consumer.setClientIP(Installation.HOST);
         consumer.setMqClientApiTimeout(20_000);
         consumer.setHeartbeatBrokerInterval(1_000);
+        // It never pulls. One that had pulled would count as a stream job before its first checkpoint.
+        consumer.setPullThresholdForAll(-1);
         consumer.subscribe(TAGGED_TOPIC, filter);
         broker.admin().commit(TAGGED_TOPIC, group, 0, offset);
         consumer.start();
