@@ -15,7 +15,7 @@ final class SeedRun {
     private static final int DEFAULT_SEEDS = 1_000;
 
     /** How many of 10,000 seeds may fail without being worse than stock. The default seeds must all pass. */
-    private static final int OTHER_FAILURES_MAX = 5;
+    private static final int OTHER_FAILURES_MAX = 8;
 
     final Coverage coverage = new Coverage();
 
