@@ -426,9 +426,11 @@ class CommitQueueTest {
             List<PositionKey> keys = positions.stream().map(Position::key).toList();
             for (Lost late : List.copyOf(lost.subList(0, end))) {
                 boolean shares = late.positions().stream().anyMatch(position -> keys.contains(position.key()));
-                if (shares && late.connection() == connection) {
-                    lost.remove(late);
+                int index = lost.indexOf(late);
+                if (shares && late.connection() == connection && index >= 0) {
+                    lost.remove(index);
                     if (random.nextBoolean()) {
+                        applyBefore(late.positions(), connection, index, name);
                         apply(late.positions(), name);
                     }
                 }
