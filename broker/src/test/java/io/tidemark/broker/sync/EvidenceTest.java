@@ -50,6 +50,9 @@ class EvidenceTest extends RulesFixture {
             SHORT     | 1:30 sent     | true
             SAME      | 3:30 same     | true
             SAME      | 3:30          | false
+            SAME      | 3:20          | true
+            SAME      | 1:30          | true
+            SAME      | 0:0           | false
             OTHER     | 2:19          | false
             SAME      | 2:19 replaced | false
             UNCLAIMED | 2:19 replaced | true

@@ -147,7 +147,17 @@ public final class Evidence {
         if (!isTrusted() || own.has(TableState.WAS_REPLACED)) {
             return log == Log.UNCLAIMED;
         }
-        return log != Log.OTHER && (table != Table.DIVERGED || facts(row).has(Fact.RESETS_INCLUDED));
+        return log != Log.OTHER && (!mayFollowBackup() || facts(row).has(Fact.RESETS_INCLUDED));
+    }
+
+    /**
+     * Whether Tidemark's offsets may be a backup that the table descends from. Its changes would then have been applied long ago. A
+     * descendant has a higher mark, on a branch that the backup lacks.
+     */
+    private boolean mayFollowBackup() {
+        return table == Table.DIVERGED
+                && lineage.indexOf(own.version.branch) < 0
+                && (own.version.mark == 0 || own.version.mark > lineage.latest().mark);
     }
 
     /**

@@ -65,6 +65,10 @@ public final class TableState {
         return new TableState(version, merged, store, appliedRevision, others, stamps, lastReset);
     }
 
+    public TableState detached() {
+        return withFlags(flags | DETACHED);
+    }
+
     TableState withMark(long mark) {
         return new TableState(
                 new Version(version.branch, mark), merged, store, appliedRevision, flags, stamps, lastReset);

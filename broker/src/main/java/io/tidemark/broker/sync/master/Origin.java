@@ -45,9 +45,11 @@ final class Origin {
 
     Origin(OwnStore store, long logEnd, Runnable beforeChange) {
         this.beforeChange = beforeChange;
-        this.state = store.mark.restart();
+        TableState saved = store.mark.restart();
+        // Tidemark knows as little of a merge that was never published as of a branch without a merge.
+        this.state = store.record.ranUnmerged() ? saved.detached() : saved;
         this.logEnd = logEnd;
-        this.ranDetached = state.has(TableState.DETACHED) || store.record.ranUnmerged();
+        this.ranDetached = state.has(TableState.DETACHED);
         this.table = TableCopy.of(store.offsets);
         Consumer<String> listener = store.mark.rewindListener();
         table.onRewind(row -> {
