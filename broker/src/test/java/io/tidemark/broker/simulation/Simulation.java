@@ -218,7 +218,8 @@ final class Simulation {
             }
         }
         // Restoring what a failed start has overwritten is no reset.
-        if (old.digest() != host.store.savedDigest) {
+        // Nor is the empty file of such a start, after which FAIL_TO_START requires protection.
+        if (old.digest() != host.store.savedDigest && old.digest() != new Tables().digest()) {
             file.retries = new Delays(old.retries.own(), old.retries.own(), world.newId(), old.retries.dependency());
         }
         host.store.file = file;
