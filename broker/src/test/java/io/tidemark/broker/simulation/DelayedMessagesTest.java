@@ -82,6 +82,7 @@ class DelayedMessagesTest {
 
         assertThat(copiesAfter(CRASHES, PROMOTE.on(MASTER))).isEqualTo(18);
         assertThat(simulation.world.tidemark.notice()).isEqualTo("short-log");
+        assertThat(simulation.world.tidemark.observation).contains("outcome=kept");
     }
 
     @Test

@@ -106,5 +106,6 @@ class OwnServicesTest {
         assertThat(retriesAfter(STOP.on(MASTER), PUT_BACK_FILE.on(MASTER), STARTS))
                 .isEqualTo(20);
         assertThat(simulation.world.tidemark.notice()).isEqualTo("replaced-file");
+        assertThat(simulation.world.tidemark.observation).contains("outcome=kept");
     }
 }

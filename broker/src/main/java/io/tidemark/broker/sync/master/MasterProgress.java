@@ -44,6 +44,7 @@ final class MasterProgress {
     private final List<Consumer<@Nullable DelayOffsets>> onLoaded = new ArrayList<>();
 
     private boolean late;
+    private boolean hasDeclined;
 
     MasterProgress(OwnStore store, HeldDelivery delivery, Notices notices, Environment environment, Role role) {
         this.store = store;
@@ -76,13 +77,14 @@ final class MasterProgress {
                     "repeatedDelayedMessages=" + taken.leadOver(begun) + " address=" + store.broker.address());
         }
         isFirst = false;
-        cursors.take(evidence);
+        hasDeclined |= cursors.take(evidence);
         Notice objection = evidence.objection();
         onLoaded.add(loaded -> {
             long declined = loaded == null
                     ? 0
                     : evidence.lineage.delays.leadOver(delaysToPublish().max(loaded));
             if (declined > 0) {
+ hasDeclined = true;
                 notices.raise(objection, "repeatedDelayedMessages=" + declined + " address=" + store.broker.address());
             }
         });
@@ -96,6 +98,11 @@ final class MasterProgress {
     /** Whether the delivery began before later offsets were found. */
     boolean wasLate() {
         return late || cursors.wasLate();
+    }
+
+    /** Whether Tidemark has later progress that the broker could not prove. Known when {@link #countAvoided} reports. */
+    boolean hasDeclined() {
+        return hasDeclined;
     }
 
     /** Reports how many deliveries the taken offsets have avoided, once that is known. */

@@ -71,10 +71,7 @@ final class Takeover {
         String facts = facts(evidence);
         String outcome;
         String text;
-        if (merge.objection != null) {
-            outcome = "kept";
-            text = "did not take all of Tidemark's offsets, because " + reason(merge.objection);
-        } else if (isStale(evidence)) {
+        if (isStale(evidence)) {
             outcome = "stale";
             text = "the previous master had stopped writing to Tidemark before it ended";
         } else if (late) {
@@ -86,11 +83,13 @@ final class Takeover {
                     ? "its own offsets were at least as new as Tidemark's"
                     : "resumed from Tidemark's offsets";
         }
+        Notice objection = merge.objection != null ? merge.objection : evidence.objection();
         return delayed -> {
+            boolean kept = merge.objection != null || delays.hasDeclined();
             if (!facts.isEmpty()) {
                 notices.record(
                         "takeover",
-                        text + " (" + facts + "avoided=" + (consumed + delayed) + " outcome=" + outcome + " consumed="
+                        (kept ? "did not take all of Tidemark's offsets, because " + reason(objection) : text) + " (" + facts + "avoided=" + (consumed + delayed) + " outcome=" + (kept ? "kept" : outcome) + " consumed="
                                 + consumed + " delayed=" + delayed + " declined=" + merge.declined + ")");
             }
         };

@@ -55,10 +55,12 @@ public final class MasterCursors {
     /**
      * Takes what the evidence proves, and reports work that is repeated all the same. Only the first merge does so. A later one would
      * find this master's own cursors, or those that an operator's file has overruled.
+     *
+     * @return whether Tidemark has a later cursor that the evidence does not prove
      */
-    public void take(Evidence evidence) {
+    public boolean take(Evidence evidence) {
         if (merged) {
-            return;
+            return false;
         }
         preload(evidence);
         merged = true;
@@ -66,10 +68,8 @@ public final class MasterCursors {
         if (starts && begun != null && !role.isActing()) {
             late = report(Notice.LATE_LOAD, taken.aheadOf(begun));
         }
-        if (!proves(evidence)) {
-            Cursors stored = Cursors.of(services.all(), evidence.lineage.cursors::get);
-            report(evidence.objection(), stored.aheadOf(services.current()).aheadOf(taken));
-        }
+        Cursors stored = Cursors.of(services.all(), evidence.lineage.cursors::get);
+        return !proves(evidence) && report(evidence.objection(), stored.aheadOf(services.current()).aheadOf(taken));
     }
 
     private boolean report(Notice notice, Cursors missed) {
