@@ -164,6 +164,7 @@ final class Replicas {
         // The twin gets a delete made in Tidemark only with the next consumer, but has no row to copy until then.
         copy.twin.entrySet().removeIf(twin -> world.oracle.resets.deletes(twin.getKey(), twin.getValue()));
         world.oracle.stock.copying(copy, to.tables);
+        world.oracle.resets.copied(to.host);
         to.tables.putAll(copy);
         to.copied.addAll(copy.own.keySet());
         to.tables.ancestry.era = to.plugin == null ? Ancestry.FOREIGN : to.tables.ancestry.era;

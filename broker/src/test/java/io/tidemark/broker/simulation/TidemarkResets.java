@@ -1,8 +1,10 @@
 package io.tidemark.broker.simulation;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,9 @@ final class TidemarkResets {
         final Move move;
         final long millis;
         final Host master;
+
+        /** The slaves that would lack the reset on a stock site too, because they have not copied their master's offsets since. */
+        final Set<Host> uncopied = new HashSet<>();
 
         /** The lowest offset to which a master may have lowered the reset, because its queue ended there. */
         long lowest;
@@ -93,6 +98,9 @@ final class TidemarkResets {
                 world.millis,
                 world.masterHost);
         reset.inDoubt = !world.oracle.protection.isPublished();
+        if (world.masterHost.broker != null) {
+            reset.uncopied.addAll(world.slaveHosts);
+        }
         resets.add(0, reset);
         world.brokers().forEach(this::mayReach);
     }
@@ -112,6 +120,10 @@ final class TidemarkResets {
             // As on stock, a deleted row can come back with a failover.
             reset.inDoubt |= reset.move.offset() == null && !broker.isSlave() && !reset.master.equals(broker.host);
         }
+    }
+
+    void copied(Host slave) {
+        resets.forEach(reset -> reset.uncopied.remove(slave));
     }
 
     void doubt(Position position) {
@@ -181,7 +193,10 @@ final class TidemarkResets {
             }
 
             if (!reset.inDoubt && hasArrived(reset, broker)) {
-                throw start.violation(Violation.Kind.RESET_NOT_FOLLOWED, "misses " + reset);
+                boolean stockLosesIt = reset.uncopied.contains(broker.host);
+                throw start.violation(
+                        stockLosesIt ? Violation.Kind.UNPROTECTED : Violation.Kind.RESET_NOT_FOLLOWED,
+                        "misses " + reset);
             }
             world.oracle.exempt(reset.inDoubt ? Exemption.RESET_IN_DOUBT : Exemption.RESET_IN_TRANSIT);
         }
