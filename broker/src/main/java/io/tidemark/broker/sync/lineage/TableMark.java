@@ -228,6 +228,14 @@ public final class TableMark {
                 .version;
     }
 
+    /**
+     * Records that a lineage has all of the table's resets, if their stamps are the same. That still holds if the table's own branch
+     * never reaches Tidemark.
+     */
+    public void shareResetsWith(Lineage stored) {
+        update(now -> now.stamps.equals(stored.stamps) ? now.withResets(now.stamps, stored.latest()) : now);
+    }
+
     private TableState branched(TableState now, long branch, long markFloor, Stamps stamps) {
         Version first = new Version(branch, nextMark(now, markFloor));
         long fresh = Stamps.draw(environment.random());

@@ -2,7 +2,8 @@ package io.tidemark.broker.sync.lineage;
 
 /**
  * Names a state of a broker's offset table. A master starts a new <i>branch</i> before it changes a table that it took over,
- * and counts the table's states on that branch with the <i>mark</i>. Marks of different branches are not comparable.
+ * and counts the table's states on that branch with the <i>mark</i>. A descendant has a higher mark than its ancestor, but a
+ * higher mark on another branch proves nothing.
  */
 public final class Version {
     /** The branch of a table that a plug-in without lineages has marked. */

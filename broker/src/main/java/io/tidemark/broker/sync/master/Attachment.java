@@ -290,9 +290,13 @@ final class Attachment {
                     branch, claim.mark, store.record.id(), merge.appliedRevision, merge.stamps());
             branched = true;
             // On a log that lacks messages, consumers move back although no operator asked for it. A broker that has
-            // the
-            // messages must not take that for progress.
+            // the messages must not take that for progress.
             List<Version> ancestors = lowered ? Collections.emptyList() : merge.ancestors(latest);
+            Version storedVersion = evidence.lineage.latest();
+            if (ancestors.stream()
+                    .anyMatch(each -> each.branch == storedVersion.branch && each.mark >= storedVersion.mark)) {
+                store.mark.shareResetsWith(evidence.lineage);
+            }
             phase = new Publishing(new Publisher(
                     context,
                     tidemark,

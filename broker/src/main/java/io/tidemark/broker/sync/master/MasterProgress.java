@@ -84,7 +84,7 @@ final class MasterProgress {
                     ? 0
                     : evidence.lineage.delays.leadOver(delaysToPublish().max(loaded));
             if (declined > 0) {
- hasDeclined = true;
+                hasDeclined = true;
                 notices.raise(objection, "repeatedDelayedMessages=" + declined + " address=" + store.broker.address());
             }
         });

@@ -89,8 +89,10 @@ final class Takeover {
             if (!facts.isEmpty()) {
                 notices.record(
                         "takeover",
-                        (kept ? "did not take all of Tidemark's offsets, because " + reason(objection) : text) + " (" + facts + "avoided=" + (consumed + delayed) + " outcome=" + (kept ? "kept" : outcome) + " consumed="
-                                + consumed + " delayed=" + delayed + " declined=" + merge.declined + ")");
+                        (kept ? "did not take all of Tidemark's offsets, because " + reason(objection) : text) + " ("
+                                + facts + "avoided=" + (consumed + delayed) + " outcome=" + (kept ? "kept" : outcome)
+                                + " consumed=" + consumed + " delayed=" + delayed + " declined=" + merge.declined
+                                + ")");
             }
         };
     }

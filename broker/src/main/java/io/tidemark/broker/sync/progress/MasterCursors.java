@@ -69,7 +69,9 @@ public final class MasterCursors {
             late = report(Notice.LATE_LOAD, taken.aheadOf(begun));
         }
         Cursors stored = Cursors.of(services.all(), evidence.lineage.cursors::get);
-        return !proves(evidence) && report(evidence.objection(), stored.aheadOf(services.current()).aheadOf(taken));
+        return !proves(evidence)
+                && report(
+                        evidence.objection(), stored.aheadOf(services.current()).aheadOf(taken));
     }
 
     private boolean report(Notice notice, Cursors missed) {
