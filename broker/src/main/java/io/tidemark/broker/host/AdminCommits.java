@@ -58,16 +58,19 @@ final class AdminCommits {
             return session.continued(Kind.CLONE, group, cloneReason(source), singleton(position));
         }
         long stored = offset(row, queueId);
-        boolean isReset = (!namesBroker && offset < stored)
-                || (!session.isConsumer()
-                        && stored >= 0
-                        && isOperatorsMove(source.equals(group), row, queueId, stored, offset));
+        boolean skips = stored >= 0
+                && offset > stored
+                && (source.equals(group) || isUnpulled(row, queueId, offset, namesBroker));
+        boolean isReset = session.isConsumer() ? (!namesBroker && offset < stored) : (offset < stored || skips);
         return isReset ? session.continued(Kind.RESET, row, RESET, singleton(position)) : null;
     }
 
-    /** Recognizes {@code updateConsumeOffset}. A program that commits for its consumers only confirms what they have pulled. */
-    private boolean isOperatorsMove(boolean hasReadProgress, String row, int queueId, long stored, long offset) {
+    /**
+     * Recognizes {@code updateConsumeOffset}. A program that commits for its consumers only confirms what they have pulled. Before the
+     * group's first pull, only a request in the form of the admin API counts.
+     */
+    private boolean isUnpulled(String row, int queueId, long offset, boolean namesBroker) {
         long pulledTo = pulled.apply(row).getOrDefault(queueId, -1L);
-        return offset < stored || (offset > stored && (hasReadProgress || (pulledTo >= 0 && offset > pulledTo)));
+        return pulledTo < 0 ? namesBroker : offset > pulledTo;
     }
 }

@@ -160,6 +160,10 @@ final class Heartbeats {
             boolean complete = true;
             boolean isConnected = false;
             for (Channel connection : connections.apply(group)) {
+                // A heartbeat that is processed after its connection has closed leaves that registered for 2 minutes.
+                if (!connection.isOpen()) {
+                    continue;
+                }
                 Subscriber consumer = consumersOf(connection).get(group);
                 isConnected |= consumer != null;
                 if (consumer == null) {

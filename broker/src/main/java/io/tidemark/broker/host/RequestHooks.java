@@ -121,6 +121,7 @@ final class RequestHooks {
         AdminSession.of(exchange.connection.channel()).markAsConsumer();
         Exchange.Handler serve = same -> {
             resets.beforeQuery(row, exchange.queueId());
+            sentResets.queried(row, exchange.queueId());
             Long offset = replicator.offsetToServe(row, exchange.queueId());
             return offset == null ? exchange.process() : OffsetResponses.offset(offset, null);
         };
@@ -154,7 +155,7 @@ final class RequestHooks {
         }
         int queueId = exchange.queueId();
         boolean byTool = !exchange.request.isOnewayRPC() && !isConsumer(exchange);
-        if (!byTool && !sentResets.admits(exchange, row, queueId, exchange.request.isOnewayRPC())) {
+        if (!byTool && !sentResets.admitsCommit(exchange, row, queueId)) {
             sawCommit(exchange, row, queueId);
             return null;
         }

@@ -95,8 +95,20 @@ final class ResetHooks {
         return response;
     }
 
+    void queried(String row, int queueId) {
+        resets.queried(row, queueId);
+    }
+
+    /** Returns whether to store a consumer's commit that is a request of its own. */
+    boolean admitsCommit(Exchange exchange, String row, int queueId) {
+        if (!resets.isEmpty()) {
+            resets.served(row, queueId, pulls.of(row).getOrDefault(queueId, -1L));
+        }
+        return admits(exchange, row, queueId, exchange.request.isOnewayRPC());
+    }
+
     /** Returns whether to store a consumer's commit. Records a reset that the commit shows to be lost. */
-    boolean admits(Exchange exchange, String row, int queueId, boolean droppable) {
+    private boolean admits(Exchange exchange, String row, int queueId, boolean droppable) {
         if (resets.isEmpty()) {
             return true;
         }

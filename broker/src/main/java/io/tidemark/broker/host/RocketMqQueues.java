@@ -179,7 +179,8 @@ final class RocketMqQueues implements Queues {
 
     @Override
     public int consumers(String group) {
-        return connections(group).size();
+        return (int)
+                connections(group).keySet().stream().filter(Channel::isOpen).count();
     }
 
     private Map<Channel, ClientChannelInfo> connections(String group) {

@@ -4,9 +4,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,8 +67,10 @@ public final class SentResets {
         /** The last commit that was stored. If the table has neither this nor {@link #to}, another change has replaced the reset. */
         long stored;
 
-        /** The offset after the last message that the latest pull has asked for. */
+        /** The offset after the last message that the latest pull has asked for or passed. */
         long pulled;
+
+        boolean queried;
 
         Reset(long from, long to, Delivery delivery, boolean protects, long nowNanos) {
             this.from = from;
@@ -117,21 +121,34 @@ public final class SentResets {
 
     /** Records a pull of up to so many messages from an offset. Call it before {@link #commit} for the pull's commit. */
     public void pulled(String row, int queueId, long offset, long messages) {
-        if (!rows.containsKey(row)) {
-            return;
-        }
-        synchronized (this) {
-            Reset reset = find(row, queueId);
-            if (reset == null) {
-                return;
-            }
+        update(row, queueId, reset -> {
             reset.pulled = offset + messages;
-            if (offset == reset.to && (reset.state == State.AWAITS_PULL || reset.state == State.SENT)) {
+            if (offset == reset.to && reset.queried && reset.state != State.LOST) {
+                remove(row, queueId);
+            } else if (offset == reset.to && (reset.state == State.AWAITS_PULL || reset.state == State.SENT)) {
                 reset.enter(State.FOLLOWED, nanoClock.getAsLong());
             } else if (reset.state == State.AWAITS_PULL) {
                 reset.enter(State.SENT, nanoClock.getAsLong());
             } else if (reset.state == State.FOLLOWED && offset < reset.to) {
                 remove(row, queueId);
+            }
+        });
+    }
+
+    /** Records the offset after the last pull's response. With a filter, that can be far beyond what the pull has asked for. */
+    public void served(String row, int queueId, long next) {
+        update(row, queueId, reset -> reset.pulled = Math.max(reset.pulled, next));
+    }
+
+    /** Records that a client has asked where to resume. A consumer that starts there has no old offset to commit. */
+    public void queried(String row, int queueId) {
+        update(row, queueId, reset -> reset.queried = true);
+    }
+
+    private void update(String row, int queueId, Consumer<Reset> change) {
+        if (rows.containsKey(row)) {
+            synchronized (this) {
+                Optional.ofNullable(find(row, queueId)).ifPresent(change);
             }
         }
     }

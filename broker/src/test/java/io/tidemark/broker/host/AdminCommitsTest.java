@@ -62,9 +62,9 @@ class AdminCommitsTest {
 
     @Test
     void aForwardCommitAfterOnlyALookUpIsOrdinary() {
-        session.lookedUp("t", 0, 50);
+        session.lookedUp("t", 1, 20);
 
-        assertThat(commit("t@g", 0, 50)).isNull();
+        assertThat(commit("t@g", 1, 20)).isNull();
     }
 
     @Test
@@ -79,12 +79,18 @@ class AdminCommitsTest {
     }
 
     @Test
+    void theAdminApiSkipsMessagesOfAGroupThatHasNotPulledFromThisMaster() {
+        assertThat(commit("t@g", 0, 70)).isNotNull();
+        assertThat(commits.commandOf(session, "t@g", 0, 70, false)).isNull();
+    }
+
+    @Test
     void aCommitLongAfterThePreparationIsOrdinary() {
         session.inspected("g", PROGRESS);
-        session.lookedUp("t", 0, 50);
+        session.lookedUp("t", 1, 20);
         nanos += Duration.ofSeconds(10).toNanos();
 
-        assertThat(commit("t@g", 0, 50)).isNull();
+        assertThat(commit("t@g", 1, 20)).isNull();
         assertThat(commit("t@copy", 0, 10)).isNull();
     }
 

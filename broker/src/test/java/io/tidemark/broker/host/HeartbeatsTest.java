@@ -79,6 +79,15 @@ class HeartbeatsTest {
     }
 
     @Test
+    void aClosedConnectionIsNoConsumerAlthoughTheBrokerStillListsIt() {
+        send(first, MessageModel.CLUSTERING, "orders");
+        send(second, MessageModel.CLUSTERING, "orders");
+        first.close().syncUninterruptibly();
+
+        assertThat(subscribers(first, second)).hasSize(1);
+    }
+
+    @Test
     void aGroupWithAnUnknownConsumerIsLeftOut() {
         send(first, MessageModel.CLUSTERING, "orders");
         assertThat(subscribers(first, second)).isEmpty();

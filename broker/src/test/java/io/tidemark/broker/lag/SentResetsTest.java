@@ -152,6 +152,26 @@ class SentResetsTest {
     }
 
     @Test
+    void aFilteredPullCanReplayMoreMessagesThanItAsksFor() {
+        reset(100, Delivery.WITH_NEXT_PULL);
+        resets.pulled(ROW, 0, 300, 32);
+        resets.pulled(ROW, 0, 100, 32);
+        resets.served(ROW, 0, 300);
+
+        assertThat(commit(300)).isEqualTo(STORE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Delivery.class)
+    void aConsumerThatStartsAtTheNewOffsetEndsTheReset(Delivery delivery) {
+        reset(100, delivery);
+        resets.queried(ROW, 0);
+        resets.pulled(ROW, 0, 100, 32);
+
+        assertThat(resets.isEmpty()).isTrue();
+    }
+
+    @Test
     void aPullThatFindsTheNewOffsetWaitsUntilTheResetIsComplete() throws InterruptedException {
         Thread consumer = new Thread(() -> resets.pulled(ROW, 0, 100, 32));
 

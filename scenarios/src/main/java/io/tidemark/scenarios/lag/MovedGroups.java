@@ -5,6 +5,7 @@ import static io.tidemark.scenarios.run.Report.requireEqual;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.HistoryQuery;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.Remoting;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Tidemark;
@@ -13,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.rocketmq.client.consumer.DefaultMQPullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
+import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 /** Groups that an operator moves, and consumers that follow late or never. Each queue has 100 messages. */
@@ -35,6 +38,7 @@ record MovedGroups(GroupStage groups) {
             }
         });
         report.check("a push consumer follows a rewind and a skip without further events", this::followedResets);
+        report.check("a job that replays with one filtered pull keeps its commit", this::filteredReplay);
         report.check("a reset that a consumer ignores is said to be lost", () -> {
             Tidemark.awaitValue(
                     "events",
@@ -54,7 +58,7 @@ record MovedGroups(GroupStage groups) {
         });
     }
 
-    /** Sends the requests of {@code examineConsumeStats} and {@code updateConsumeOffset} on a connection of their own. */
+    /** Sends the request of {@code updateConsumeOffset} on a connection of its own. */
     private void updateConsumeOffset() throws Exception {
         String group = "moved";
         groups.create(group, 1, 100, 40);
@@ -62,7 +66,7 @@ record MovedGroups(GroupStage groups) {
         try (Remoting tool = new Remoting()) {
             for (long target : List.of(70L, 20L)) {
                 String address = groups.broker().address();
-                tool.call(address, RequestCode.GET_CONSUME_STATS, Map.of("consumerGroup", group));
+
                 tool.call(
                         address,
                         RequestCode.UPDATE_CONSUMER_OFFSET,
@@ -112,6 +116,28 @@ record MovedGroups(GroupStage groups) {
                 "events",
                 history(group).stream().map(HistoryEvent::kind).toList(),
                 List.of(HistoryEvent.Kind.RESET, HistoryEvent.Kind.RESET));
+    }
+
+    /** The job knows its offset, so it sends no query. */
+    @SuppressWarnings("deprecation") // batch jobs still use this consumer
+    private void filteredReplay() throws Exception {
+        String group = "filtering";
+        groups.create(group, 1, 99, 90);
+        GroupStage.send(groups.broker(), group, 0, "wanted", 1);
+        groups.awaitOffset(group, 90);
+        reset(group, 20);
+        groups.awaitOffset(group, 20);
+        pullAndCommit(group, 90);
+
+        DefaultMQPullConsumer job = new DefaultMQPullConsumer(group);
+        job.setNamesrvAddr(groups.stage().nameServer().address());
+        job.setClientIP(Installation.HOST);
+        groups.stage().<AutoCloseable>own(job::shutdown);
+        job.start();
+        MessageQueue queue = new MessageQueue(group, groups.broker().name(), 0);
+        job.updateConsumeOffset(queue, job.pull(queue, "wanted", 20, 32).getNextBeginOffset());
+        job.getDefaultMQPullConsumerImpl().getOffsetStore().persist(queue);
+        groups.awaitOffset(group, 100);
     }
 
     private void reset(String group, long offset) throws TidemarkException {
