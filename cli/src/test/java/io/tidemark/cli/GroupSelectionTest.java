@@ -91,8 +91,19 @@ class GroupSelectionTest {
                 .containsExactly(20L, 15L, 15L, 15L);
     }
 
+    @Test
+    void aResetByIdleTimeLeavesOutARunningGroup() {
+        assertThat(node.run("offsets reset --idle 2m -t orders --all-brokers --shift 5 --execute")
+                        .err())
+                .contains("1 group (test-2)");
+        assertThat(GROUPS)
+                .extracting(group -> node.offset("broker-b", "orders", group, 0))
+                .containsExactly(25L, 25L, 20L, 25L);
+    }
+
     @ParameterizedTest
     @CsvSource({
+        "offsets reset --match test-2 --idle 2m -t orders --all-brokers --shift 1 --execute, 5, Left out",
         "groups delete --match none* --execute, 5, no group matches",
         "groups delete --execute, 2, expected either GROUP",
         "groups delete billing --idle 1d --execute, 2, expected either GROUP",

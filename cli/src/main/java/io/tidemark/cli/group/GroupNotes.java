@@ -97,6 +97,9 @@ record GroupNotes(Terminal terminal, Servers servers) {
                         ? "no other."
                         : "the " + ChangePlan.count(repeats, "message") + " after it, up to offset "
                                 + (waiting + repeats) + ", which the consumer may have processed."));
+        terminal.say(
+                "Skip it only if the consumer's log or threads name it. A listener that takes batches can hang in a later"
+                        + " message, and one whose database is down hangs in all.");
         List<String> words = new ArrayList<>(
                 List.of("offsets", "reset", "--group", RowKey.group(row), "--topic", RowKey.topic(row)));
         if (!RowKey.broker(row).isEmpty()) {

@@ -4,21 +4,15 @@ import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.Deletion;
 import io.tidemark.cli.plan.GroupSelection;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.ReasonOption;
-import io.tidemark.client.GroupLag;
 import io.tidemark.client.OffsetSelection;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,8 +36,6 @@ import picocli.CommandLine.Spec;
             "  tidemark groups delete --match 'test-*' --idle 30d"
         })
 final class GroupsDeleteCommand implements Callable<Integer> {
-
-    private static final int NAMED_MAX = 10;
 
     private final Terminal terminal;
 
@@ -85,33 +77,9 @@ final class GroupsDeleteCommand implements Callable<Integer> {
             if (name != null) {
                 deletion.carryOut(OffsetSelection.ofGroup(name).onAllBrokers(), plans, reason, evenIfEmpty);
             } else {
-                deletion.carryOut(withoutRunning(selection.require(client)), plans, reason);
+                deletion.carryOut(selection.toDelete(client, terminal), plans, reason);
             }
         }
         return ExitCode.DONE;
-    }
-
-    /** A running group on a quiet topic is idle too, and would skip messages if it restarted without its offsets. */
-    private Set<String> withoutRunning(List<GroupLag> groups) {
-        Map<Boolean, List<String>> byRunning = groups.stream()
-                .collect(Collectors.partitioningBy(
-                        GroupsDeleteCommand::mayBeRunning,
-                        Collectors.mapping(group -> group.summary().group(), Collectors.toList())));
-        List<String> running = byRunning.getOrDefault(true, List.of());
-        if (!running.isEmpty()) {
-            terminal.say("Left out, because consumers are running or a broker does not report: "
-                    + ChangePlan.count(running.size(), "group") + " ("
-                    + String.join(", ", running.subList(0, Math.min(NAMED_MAX, running.size())))
-                    + (running.size() > NAMED_MAX ? " and more" : "") + "). Delete such a group by its name.");
-        }
-        return Set.copyOf(byRunning.getOrDefault(false, List.of()));
-    }
-
-    /** A broker that reports the lag but no number of consumers has just had their requests, or has a proxy before them. */
-    private static boolean mayBeRunning(GroupLag group) {
-        boolean isReported =
-                group.unknownPositions() == 0 && group.deadLetters().isPresent();
-        return group.unknownFor().isPresent()
-                || group.consumers().map(online -> online > 0).orElse(isReported);
     }
 }

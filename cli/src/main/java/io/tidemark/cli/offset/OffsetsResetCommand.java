@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,9 +104,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
         requireChoice();
         try (TidemarkClient client = servers.client()) {
             if (selection.isGiven()) {
-                names.restrictTo(selection.require(client).stream()
-                        .map(group -> group.summary().group())
-                        .collect(Collectors.toSet()));
+                names.restrictTo(selection.toReset(client, terminal));
             }
             Optional<PastOffsets> past = target.asOf().isEmpty()
                     ? Optional.empty()

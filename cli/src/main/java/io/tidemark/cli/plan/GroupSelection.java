@@ -2,6 +2,7 @@ package io.tidemark.cli.plan;
 
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.time.Durations;
 import io.tidemark.client.GroupFilter;
 import io.tidemark.client.GroupLag;
@@ -10,6 +11,9 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.spelling.GroupPattern;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -17,6 +21,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options that select several groups, by name and by idle time. */
 public final class GroupSelection {
+    private static final int NAMED_MAX = 10;
+
     @Option(
             names = "--match",
             split = ",",
@@ -45,12 +51,27 @@ public final class GroupSelection {
                 .toList();
     }
 
+    /** Returns the groups to delete. A running one would skip messages if it restarted without its offsets. */
+    public Set<String> toDelete(TidemarkClient client, Terminal terminal)
+            throws TidemarkException, CommandFailedException {
+        return withoutRunning(require(client), terminal);
+    }
+
+    /** Returns the groups to reset. The offsets of a stalled group do not move either, but it is not abandoned. */
+    public Set<String> toReset(TidemarkClient client, Terminal terminal)
+            throws TidemarkException, CommandFailedException {
+        List<GroupLag> groups = require(client);
+        return idle != null
+                ? withoutRunning(groups, terminal)
+                : groups.stream().map(group -> group.summary().group()).collect(Collectors.toSet());
+    }
+
     /**
      * Lists the selected groups for a change.
      *
      * @throws CommandFailedException if there is none
      */
-    public List<GroupLag> require(TidemarkClient client) throws TidemarkException, CommandFailedException {
+    private List<GroupLag> require(TidemarkClient client) throws TidemarkException, CommandFailedException {
         List<GroupLag> groups = list(client, GroupFilter.all());
         if (groups.isEmpty()) {
             throw new CommandFailedException(
@@ -59,6 +80,29 @@ public final class GroupSelection {
                             + " covers the whole name, and case matters.");
         }
         return groups;
+    }
+
+    private static Set<String> withoutRunning(List<GroupLag> groups, Terminal terminal) {
+        Map<Boolean, List<String>> byRunning = groups.stream()
+                .collect(Collectors.partitioningBy(
+                        GroupSelection::mayBeRunning,
+                        Collectors.mapping(group -> group.summary().group(), Collectors.toList())));
+        List<String> running = byRunning.getOrDefault(true, List.of());
+        if (!running.isEmpty()) {
+            terminal.say("Left out, because consumers are running or a broker does not report: "
+                    + ChangePlan.count(running.size(), "group") + " ("
+                    + String.join(", ", running.subList(0, Math.min(NAMED_MAX, running.size())))
+                    + (running.size() > NAMED_MAX ? " and more" : "") + "). Select such a group by its name.");
+        }
+        return Set.copyOf(byRunning.getOrDefault(false, List.of()));
+    }
+
+    /** A broker that reports the lag but no number of consumers has just had their requests, or has a proxy before them. */
+    private static boolean mayBeRunning(GroupLag group) {
+        boolean isReported =
+                group.unknownPositions() == 0 && group.deadLetters().isPresent();
+        return group.unknownFor().isPresent()
+                || group.consumers().map(online -> online > 0).orElse(isReported);
     }
 
     static final class PatternConverter implements ITypeConverter<GroupPattern> {

@@ -118,7 +118,7 @@ function forStalled({group}, {broker, topic, queueId, offset, queueStart = 0, cl
         ...(broker === "" ? [] : [{text: "Read the message that waits:", command: mqadmin("queryMsgByOffset", message)}]),
         // The node gives this number only if the waiting message is what blocks the queue.
         ...(skipRepeats === undefined ? [] : [{
-            text: "If that message can never be processed, skip it. That repeats "
+            text: "Skip that message only if the listener hangs in it, and not in a later one of its batch or in all. That repeats "
                 + (skipRepeats === 0 ? "no other:" : `the ${count(skipRepeats, "message")} after it, which the consumer may have processed:`),
             command: shell`tidemark offsets reset --group ${group} --topic ${topic}` + onBroker
                 + shell` --queue ${queueId} --to-offset ${waiting + 1}`,
