@@ -12,6 +12,7 @@ import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
 import io.tidemark.core.protocol.verdict.Verdicts;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -118,6 +119,46 @@ class PilotCommandsTest {
         assertThat(report.out()).contains("Covered: 1 of 2 brokers", "in the last 2h");
         assertThat(report.err()).contains("failovers are left out");
         assertThat(node.run("brokers report -o json").out()).contains("\"periodMillis\":7200000", "\"covered\":false");
+    }
+
+    @Test
+    void theReportUsesTheNodeThatHasRecordedLongest() throws IOException {
+        try (TableNode restarted = new TableNode()) {
+            BrokerCheck recent =
+                    new BrokerCheck(OBSERVER.verdict(), List.of(), true, new Stake(9_000, 0, 0, 0, 0, List.of()));
+            restarted.serves(RequestCode.CHECK_BROKERS, request -> new VerdictListBody(List.of(recent)).encode());
+            CommandRun report = CommandRun.run(
+                    Map.of("TIDEMARK_SERVERS", restarted.address() + "," + node.address()), "brokers report");
+
+            assertThat(report.rows()).contains("broker-a OBSERVING 400 815 1 4 2h");
+            assertThat(report.out()).contains("That is less than a day");
+        }
+    }
+
+    @Test
+    void aVanishedMasterIsAFormerOneOnceAnotherReports() {
+        BrokerVerdict.Member old = new BrokerVerdict.Member(
+                "o:1", "master", "vanished", "full", "1.2.3", "5.5.0", -1, 0, Verdict.UNKNOWN, "vanished", "Gone.", "");
+        BrokerVerdict verdict = new BrokerVerdict(
+                "broker-a",
+                Verdict.UNKNOWN,
+                "vanished",
+                "Gone.",
+                "",
+                "failover",
+                false,
+                -1,
+                -1,
+                List.of(),
+                List.of(old, MASTER));
+        node.serves(
+                RequestCode.CHECK_BROKERS,
+                request -> new VerdictListBody(List.of(new BrokerCheck(verdict, List.of()))).encode());
+
+        assertThat(node.run("brokers check").rows())
+                .anyMatch(row -> row.matches("former master .*o:1.*"))
+                .anyMatch(row -> row.matches("master .*m:1.*") && row.contains("OBSERVING"));
+        assertThat(node.run("brokers check -o csv").out()).contains(",master,o:1,");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.tidemark.cli.time.Durations;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.HistoryQuery;
 import io.tidemark.client.HistoryResult;
+import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
@@ -61,7 +62,7 @@ final class BrokersReportCommand implements Callable<Integer> {
         List<BrokerCheck> checks;
         Map<String, List<HistoryEvent>> events;
         try (TidemarkClient client = servers.client()) {
-            checks = client.checkBrokerCoverage();
+            checks = longestRecorded(client.checkBrokerCoverage());
             events = events(client, checks);
         }
         if (checks.isEmpty()) {
@@ -85,6 +86,20 @@ final class BrokersReportCommand implements Callable<Integer> {
             printBrokers(report);
         }
         return ExitCode.DONE;
+    }
+
+    /** Each node keeps its own figures, and starts again when it restarts. */
+    private List<BrokerCheck> longestRecorded(List<BrokerCheck> first) {
+        List<BrokerCheck> longest = first;
+        for (ServerAddress address : servers.addresses()) {
+            try (TidemarkClient node = servers.client(List.of(address))) {
+                List<BrokerCheck> checks = node.checkBrokerCoverage();
+                longest = GainReport.periodOf(checks) > GainReport.periodOf(longest) ? checks : longest;
+            } catch (TidemarkException e) {
+                terminal.say("The figures of " + address + " are left out: " + e.getMessage());
+            }
+        }
+        return longest;
     }
 
     /** The figures do not need the history, so its failure only leaves out the failovers. */
@@ -130,6 +145,9 @@ final class BrokersReportCommand implements Callable<Integer> {
         heading("Messages that one failover would repeat, without and with Tidemark, in the last "
                 + Durations.format(Duration.ofMillis(report.periodMillis())));
         printBrokers(report);
+        if (report.periodMillis() < Duration.ofDays(1).toMillis()) {
+            terminal.paragraph(2, "That is less than a day, so it may miss your busiest hour.");
+        }
         if (!report.topGroups().isEmpty()) {
             heading("Groups with the most at stake without Tidemark");
             try (RowPrinter rows = output.rows(terminal, List.of("group", "broker", "mean", "peak"))) {
@@ -141,7 +159,7 @@ final class BrokersReportCommand implements Callable<Integer> {
         heading("Groups that gain less, or nothing");
         report.noGain().forEach(each -> terminal.paragraph(2, each.broker() + ", " + groups(each) + ": " + each.why()));
         if (report.noGain().isEmpty()) {
-            terminal.paragraph(2, covered < checks.size() ? "None on the covered brokers." : "None.");
+            terminal.paragraph(2, "None of the groups that are connected to a covered broker now.");
         }
         printFailovers(report.failovers());
         heading("What the figures count");

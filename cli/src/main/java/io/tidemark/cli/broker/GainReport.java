@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,18 +53,18 @@ record GainReport(
     /** @param events the brokers' events, newest first */
     static GainReport of(List<BrokerCheck> checks, Map<String, List<HistoryEvent>> events) {
         List<Group> groups = new ArrayList<>();
-        long periodMillis = 0;
+
         for (BrokerCheck check : checks) {
             Stake stake = check.stake();
             if (stake != null) {
-                periodMillis = Math.max(periodMillis, stake.periodMillis());
+
                 stake.groups()
                         .forEach(group -> groups.add(
                                 new Group(group.group(), check.verdict().broker(), group.mean(), group.peak())));
             }
         }
         return new GainReport(
-                periodMillis,
+                periodOf(checks),
                 checks.stream().map(GainReport::broker).toList(),
                 groups.stream()
                         .sorted(Comparator.comparingLong(group -> -group.mean()))
@@ -74,6 +75,16 @@ record GainReport(
                         .flatMap(broker -> failovers(broker.getKey(), broker.getValue()).stream())
                         .sorted(Comparator.comparing(Failover::time).reversed())
                         .toList());
+    }
+
+    /** Returns the longest period of the brokers' figures, in milliseconds. */
+    static long periodOf(List<BrokerCheck> checks) {
+        return checks.stream()
+                .map(BrokerCheck::stake)
+                .filter(Objects::nonNull)
+                .mapToLong(Stake::periodMillis)
+                .max()
+                .orElse(0);
     }
 
     private static Broker broker(BrokerCheck check) {

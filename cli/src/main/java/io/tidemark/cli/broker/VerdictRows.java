@@ -74,11 +74,28 @@ final class VerdictRows {
     }
 
     static void printMembers(Terminal terminal, OutputOption output, List<Member> members) throws IOException {
+        boolean hasMaster = members.stream().anyMatch(member -> isMaster(member) && isReporting(member));
         try (RowPrinter rows = output.rows(terminal, MEMBER_COLUMNS)) {
             for (Member member : members) {
-                rows.row(cells(member).toArray());
+                List<@Nullable Object> cells = cells(member);
+                // After a failover, the previous master's last report still names it as the master.
+                if (output.forPeople() && hasMaster && isMaster(member) && !isReporting(member)) {
+                    cells.set(MEMBER_COLUMNS.indexOf("role"), "former master");
+                }
+                if (output.forPeople() && member.kind().equals("observing")) {
+                    cells.set(MEMBER_COLUMNS.indexOf("memberVerdict"), "OBSERVING");
+                }
+                rows.row(cells.toArray());
             }
         }
+    }
+
+    private static boolean isMaster(Member member) {
+        return member.role().equals("master");
+    }
+
+    private static boolean isReporting(Member member) {
+        return member.state().equals("reporting");
     }
 
     private static void printCsv(Terminal terminal, OutputOption output, List<BrokerCheck> brokers) throws IOException {

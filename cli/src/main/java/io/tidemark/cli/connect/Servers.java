@@ -76,6 +76,10 @@ public final class Servers {
         return given.stream().flatMap(several -> several.servers().stream()).toList();
     }
 
+    public List<ServerAddress> addresses() {
+        return servers().stream().map(NamedServer::address).toList();
+    }
+
     /** Returns a node's display name: the name it reported, else its name in {@code --server}, else its address. */
     public String nameOf(NodeReport node) {
         return node.status()
@@ -93,9 +97,16 @@ public final class Servers {
 
     /** Creates a client of the cluster. The caller must close it. */
     public TidemarkClient client() {
+        return client(addresses());
+    }
+
+    /** Creates a client of only some nodes. The caller must close it. */
+    public TidemarkClient client(List<ServerAddress> addresses) {
         // Two fifths, as in the client's defaults: this leaves time to try another node after an unresponsive one.
-        return client(Collections.max(
-                List.of(SILENCE_MIN, answerTimeout.multipliedBy(2).dividedBy(5))));
+        return client(
+                addresses,
+                Collections.max(
+                        List.of(SILENCE_MIN, answerTimeout.multipliedBy(2).dividedBy(5))));
     }
 
     /** Asks all nodes for their status, and waits for each as long as {@code --answer-timeout} allows. */
@@ -106,7 +117,7 @@ public final class Servers {
     /** As {@link #clusterStatus}, with the version of each node. */
     public ClusterReport clusterReport() throws TidemarkException {
         // A status request times out after half of silenceMax at the earliest.
-        try (TidemarkClient client = client(answerTimeout.multipliedBy(2))) {
+        try (TidemarkClient client = client(addresses(), answerTimeout.multipliedBy(2))) {
             return client.clusterReport();
         }
     }
@@ -163,10 +174,9 @@ public final class Servers {
         return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    private TidemarkClient client(Duration silenceMax) {
-        ServerAddress[] addresses = servers().stream().map(NamedServer::address).toArray(ServerAddress[]::new);
+    private TidemarkClient client(List<ServerAddress> addresses, Duration silenceMax) {
         TidemarkClientBuilder client = TidemarkClient.builder()
-                .servers(addresses)
+                .servers(addresses.toArray(ServerAddress[]::new))
                 .deadline(answerTimeout)
                 .answerWait(answerTimeout)
                 .connectTimeout(silenceMax)

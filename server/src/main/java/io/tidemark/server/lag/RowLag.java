@@ -334,7 +334,12 @@ public final class RowLag {
         if (stuck != null) {
             return stuck;
         }
-        return backlog.rewound() ? GroupStatus.REWOUND : trend(queue, backlog);
+        if (backlog.rewound()) {
+            return GroupStatus.REWOUND;
+        }
+        // A reset moves the offset without any consumer.
+        boolean isUnread = offsets.held(i) && activeMillis == QueueReportBody.NONE;
+        return isUnread && backlog.ageMillis() >= WAITING_MILLIS_MAX ? GroupStatus.STOPPED : trend(queue, backlog);
     }
 
     /** Returns {@code STALLED} or {@code STOPPED}, or null if no message has waited at the i-th position for long. */

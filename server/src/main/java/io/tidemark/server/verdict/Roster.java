@@ -22,6 +22,9 @@ final class Roster {
     /** A master first sees a slave up to 10 s after its start: RocketMQ waits 5 s to reconnect, and 5 s to acknowledge. */
     private static final long ALONE_SETTLE_MILLIS = 15_000;
 
+    /** A restarted member has a table as old as its downtime until its first copy, which would dominate a week's figures. */
+    private static final long CATCH_UP_MILLIS = 30_000;
+
     /** By address, in the order of their first reports. */
     private final Map<String, Seat> seats = new LinkedHashMap<>();
 
@@ -36,6 +39,7 @@ final class Roster {
         final long joinedMillis;
         MemberReport report;
         long receivedMillis;
+        long restartedMillis;
         int bytes;
         OptionalLong previousSession = OptionalLong.empty();
 
@@ -86,11 +90,14 @@ final class Roster {
             seats.put(report.address(), seat);
         } else if (seat.report.session() != report.session()) {
             seat.previousSession = OptionalLong.of(seat.report.session());
+            seat.restartedMillis = nowMillis;
         }
         seat.report = report;
         seat.receivedMillis = nowMillis;
         seat.bytes = bytes;
-        stakes.add(report, nowMillis);
+        if (seat.previousSession.isEmpty() || nowMillis - seat.restartedMillis >= CATCH_UP_MILLIS) {
+            stakes.add(report, nowMillis);
+        }
         return true;
     }
 

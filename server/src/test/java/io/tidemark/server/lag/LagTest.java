@@ -203,6 +203,13 @@ class LagTest {
     }
 
     @Test
+    void aResetDoesNotMakeAStoppedGroupOk() {
+        store.changeAndWait(TableChange.reset(List.of(new Position(PositionKey.of(BROKER, TOPIC, GROUP, 0), 40))));
+        report(TOPIC, NONE, waiting(40, 0));
+        assertThat(sampled(lag)).isEqualTo(known(GroupStatus.STOPPED, 60, 45_000));
+    }
+
+    @Test
     void aGroupsOwnDeadLettersAreLagOnlyWhileItConsumesThem() {
         String deadLetters = "%DLQ%" + GROUP;
         commit(deadLetters, GROUP, 0, 40);

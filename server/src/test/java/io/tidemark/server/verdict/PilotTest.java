@@ -26,6 +26,7 @@ class PilotTest {
     private final FakeOffsetStore store = new FakeOffsetStore();
 
     private long nowMillis;
+    private long session = 1;
     private long sequence;
     private String mode = "observe";
     private String kind = "observing";
@@ -49,7 +50,7 @@ class PilotTest {
                 Verdict.UNPROTECTED, kind, "Cause", "", "master", token, -1, repeats, repeats / 100, List.of());
         MemberReport report = new MemberReport(
                 "m:1",
-                1,
+                session,
                 ++sequence,
                 false,
                 mode,
@@ -98,6 +99,19 @@ class PilotTest {
         assertThat(node.checks().get(0).stake())
                 .extracting("periodMillis", "peakWithout")
                 .containsExactly(0L, 25L);
+    }
+
+    @Test
+    void theStakeLeavesOutAMemberThatCatchesUpAfterItsRestart() {
+        report(100);
+        session++;
+        report(4_000);
+        nowMillis += 30_000;
+        report(200);
+
+        assertThat(node.checks().get(0).stake())
+                .extracting("meanWithout", "peakWithout")
+                .containsExactly(150L, 200L);
     }
 
     @Test
