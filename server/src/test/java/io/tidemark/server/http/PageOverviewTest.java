@@ -12,7 +12,12 @@ import static io.tidemark.server.http.PageResponses.verdicts;
 import static io.tidemark.server.http.PageResponses.withStake;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.core.protocol.EventsBody.Change;
+import io.tidemark.core.protocol.EventsBody.Event;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +59,41 @@ class PageOverviewTest extends PageInBrowser {
 
         browser.awaitText("#overview .figures", "Brokers ready for full mode\n1 of 2");
         assertThat(browser.text("#overview .figures")).contains("1 not covered", "1,200 now");
+    }
+
+    @Test
+    void pilotSaysInTheBannerThatItProtectsNothing() throws Exception {
+        page.respond(Map.of("/api/v1/verdicts", verdicts(observer("a"))));
+        show("");
+        browser.awaitText("main", "1 broker is in a pilot, and not protected yet.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', #overview-changes", "#view=changes, #changes"})
+    void aLargeImportNeitherHidesAFailoverNorSeemsWhole(String view, String list) throws Exception {
+        ObjectNode imported = PageResponses.history(Stream.of("x", "y")
+                        .map(group -> new Event(
+                                9,
+                                1,
+                                "IMPORT",
+                                "",
+                                "",
+                                "",
+                                1,
+                                0,
+                                10_000,
+                                List.of(new Change("", "t", group, 0, -1, 5))))
+                        .toArray(Event[]::new))
+                .put("next", "more");
+        ObjectNode failover =
+                brokerHistory("takeover: resumed (event=promotion from=h1:1 to=h2:1 avoided=24 outcome=protected)");
+        page.serve(
+                "/api/v1/history",
+                (request, reply) -> reply.json(200, request.fields().containsKey("kind") ? failover : imported));
+        show(view);
+
+        browser.awaitText(list, "Import");
+        assertThat(browser.text(list)).contains("at least 2 groups", "failed over from h1:1 to h2:1");
     }
 
     @Test

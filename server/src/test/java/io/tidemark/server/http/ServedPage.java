@@ -65,11 +65,15 @@ final class ServedPage implements AutoCloseable {
         start();
     }
 
-    /** Makes a resource respond with an error. */
-    void reject(String path, int status, String why) throws Exception {
-        resources.put(path, (request, reply) -> reply.error(status, why));
+    void serve(String path, HttpResource resource) throws Exception {
+        resources.put(path, resource);
         stop();
         start();
+    }
+
+    /** Makes a resource respond with an error. */
+    void reject(String path, int status, String why) throws Exception {
+        serve(path, (request, reply) -> reply.error(status, why));
     }
 
     void stop() {

@@ -18,7 +18,9 @@ export async function ask(path, fields = {}, signal = undefined, timeoutMillis =
     // Relative to the origin: fetch rejects a URL that inherits "account:secret@" from the page's address.
     const url = new URL(query.size === 0 ? path : `${path}?${query}`, location.origin);
     const signals = [AbortSignal.timeout(timeoutMillis), ...(signal ? [signal] : [])];
-    const response = await fetch(url, {signal: AbortSignal.any(signals)});
+    const response = await fetch(url, {signal: AbortSignal.any(signals)}).catch((cause) => {
+        throw cause.name === "TimeoutError" ? new Error(`the node did not respond in ${timeoutMillis / 1_000} s`, {cause}) : cause;
+    });
     const body = await response.json();
     // Check the body, not the status: a 503 from /health/ready is a valid response.
     if (body.error !== undefined) {

@@ -4,7 +4,7 @@ import {ask} from "./ask.js";
 import {askEvents, when} from "./events.js";
 import {backOff, repeat} from "./repeat.js";
 import {
-    caveatSentences, caveatsOf, exceptionsOf, isCovered, memberStateOf, NO_BROKER, othersOf, protectedCount, roleOf, stateOf, verdictCell, worstFirst,
+    caveatSentences, caveatsOf, exceptionsOf, isReady, memberStateOf, NO_BROKER, othersOf, protectedCount, roleOf, stateOf, verdictCell, worstFirst,
 } from "./protection.js";
 import {figure, label, latency, number} from "./words.js";
 import {fillSteps, fillTable, setText} from "./rows.js";
@@ -133,7 +133,7 @@ function brokerRow(broker) {
         verdictCell(broker),
         ...stakeCells(broker),
         periodOf(broker),
-        isCovered(broker) ? "" : broker.cause,
+        isReady(broker) ? "" : broker.cause,
     ];
 }
 

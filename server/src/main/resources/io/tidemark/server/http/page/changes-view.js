@@ -1,6 +1,6 @@
 /** The recent events of the brokers, and of all groups that the account may read. */
 
-import {askEvents, eventCells, operationsShown} from "./events.js";
+import {askEvents, eventCells, operationsShown, withFailovers} from "./events.js";
 import {backOff, repeat} from "./repeat.js";
 import {dayAndTime, number} from "./words.js";
 import {fillLinks, fillTable, setText} from "./rows.js";
@@ -37,7 +37,7 @@ export class ChangesView {
         const sinceMillis = Date.now() + this.#clockDifference - range.millis;
         let history;
         try {
-            history = await askEvents("/api/v1/history", {sinceMillis}, signal);
+            history = await withFailovers(await askEvents("/api/v1/history", {sinceMillis}, signal), {sinceMillis}, signal);
             history.events = joinTakeovers(history.events, await this.#claims.loadedDefaultName());
         } catch (failure) {
             if (!signal.aborted) {
@@ -65,7 +65,7 @@ export class ChangesView {
     }
 }
 
-function subjectCell({groups, note}) {
+function subjectCell({groups, note, partial}) {
     if (note?.broker) {
         return {text: note.broker, href: hrefOf({view: "brokers", broker: note.broker})};
     }
@@ -73,5 +73,5 @@ function subjectCell({groups, note}) {
         return groups.length === 0 ? "–" : {text: groups[0], href: hrefOf({group: groups[0]})};
     }
     const more = groups.length > GROUPS_NAMED_MAX ? ", …" : "";
-    return {text: `${number(groups.length)} groups`, note: groups.slice(0, GROUPS_NAMED_MAX).join(", ") + more};
+    return {text: `${partial ? "at least " : ""}${number(groups.length)} groups`, note: groups.slice(0, GROUPS_NAMED_MAX).join(", ") + more};
 }

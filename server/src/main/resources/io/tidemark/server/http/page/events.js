@@ -1,6 +1,6 @@
 /** Loads history's events, and words them as table cells. Does not use the DOM. */
 
-import {askPages} from "./ask.js";
+import {ask, askPages, LONG_TIMEOUT_MILLIS} from "./ask.js";
 import {count, dayAndTime, number, since} from "./words.js";
 import {headlineOf, outcomeOf} from "./takeovers.js";
 import {operationsOf} from "./history.js";
@@ -29,6 +29,16 @@ export function askEvents(path, fields, signal) {
     return askPages(path, {...fields, max: PAGE_CHANGES}, "events", PAGES_MAX, signal);
 }
 
+/** Adds the brokers' older events to a history that is cut short, so that one large import hides no failover. */
+export async function withFailovers(history, fields, signal) {
+    if (history.next === null || history.events.length === 0) {
+        return history;
+    }
+    const cutRevision = history.events.at(-1).revision;
+    const {events} = await ask("/api/v1/history", {...fields, kind: "CLAIM", max: OPERATIONS_MAX}, signal, LONG_TIMEOUT_MILLIS);
+    return {...history, cutRevision, events: [...history.events, ...events.filter(({revision}) => revision < cutRevision)]};
+}
+
 /**
  * Returns the operations to list, newest first, and a note on what the list lacks.
  *
@@ -39,7 +49,8 @@ export function askEvents(path, fields, signal) {
 export function operationsShown(history, listAll, nothing) {
     const all = operationsOf(history.events);
     const truncated = history.next !== null;
-    const operations = all.slice(0, OPERATIONS_MAX).map((operation, i) => ({...operation, partial: truncated && i === all.length - 1}));
+    const {cutRevision = history.events.at(-1)?.revision} = history;
+    const operations = all.slice(0, OPERATIONS_MAX).map((operation) => ({...operation, partial: truncated && operation.oldestRevision === cutRevision}));
     const notes = history.complete ? [] : ["History is incomplete on this node, so events may be missing."];
     if (truncated || all.length > operations.length) {
         notes.push(`These are the newest events. For all of them, run: ${listAll}`);

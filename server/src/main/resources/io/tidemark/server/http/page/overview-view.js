@@ -4,7 +4,7 @@ import {askPages} from "./ask.js";
 import {attentionCount, lagText, statusCell} from "./lag.js";
 import {backOff, repeat} from "./repeat.js";
 import {count, number, since, someOf} from "./words.js";
-import {eventCells, operationsShown} from "./events.js";
+import {eventCells, operationsShown, withFailovers} from "./events.js";
 import {fillFigures} from "./figures.js";
 import {fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
@@ -66,7 +66,7 @@ export class OverviewView {
     async #refreshChanges(signal) {
         let history;
         try {
-            history = await askPages("/api/v1/history", {max: CHANGES_MAX}, "events", 1, signal);
+            history = await withFailovers(await askPages("/api/v1/history", {max: CHANGES_MAX}, "events", 1, signal), {}, signal);
         } catch (failure) {
             if (!signal.aborted) {
                 fillPanel("overview-changes", [], `History is not available: ${failure.message}`);
@@ -93,7 +93,7 @@ function changeCell(operation, nowMillis) {
         return {text, href: hrefOf({view: "brokers", broker: operation.note.broker})};
     }
     return {
-        text: groups.length === 0 ? text : `${text}: ${someOf(groups)}`,
+        text: groups.length === 0 ? text : `${text}: ${operation.partial && groups.length > 1 ? `at least ${count(groups.length, "group")}` : someOf(groups)}`,
         note,
         href: hrefOf(groups.length === 1 ? {group: groups[0]} : {view: "changes", range: "7d"}),
     };

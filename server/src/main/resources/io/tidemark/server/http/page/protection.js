@@ -39,7 +39,7 @@ export function memberStateOf({verdict, kind}, {observing}) {
 }
 
 /** Whether a broker is protected, or would be in full mode. */
-export function isCovered({verdict, wouldBeProtected}) {
+export function isReady({verdict, wouldBeProtected}) {
     return wouldBeProtected ?? verdict === "PROTECTED";
 }
 

@@ -3,7 +3,7 @@
 import {askEvents, when} from "./events.js";
 import {backOff, repeat} from "./repeat.js";
 import {count, dayAndTime, figure, number, period, someOf} from "./words.js";
-import {exceptionsOf, isCovered, NO_BROKER, othersOf, risksOf, stateOf, verdictCell, worstFirst} from "./protection.js";
+import {exceptionsOf, isReady, NO_BROKER, othersOf, risksOf, stateOf, verdictCell, worstFirst} from "./protection.js";
 import {fillFigures} from "./figures.js";
 import {fillTable, setText} from "./rows.js";
 import {headlineOf, joinTakeovers, outcomeOf} from "./takeovers.js";
@@ -98,7 +98,7 @@ export class ReportView {
         }
         document.getElementById("report-risks").hidden = risks.length === 0;
         say("groups", groups.length > 0 ? "" : "No figures by group are recorded, or this account may not list groups.");
-        say("gaps", gaps.length > 0 ? "" : "No broker with the plug-in reports such a group.");
+        say("gaps", gaps.length > 0 ? "" : "None of the groups that are connected to a covered broker now.");
         say("failovers", why ?? (events.length === 0 ? "No failover or restart is recorded." : totalsOf(events)));
     }
 }
@@ -121,11 +121,11 @@ function conclusionOf(brokers) {
     if (brokers.length === 0) {
         return NO_BROKER;
     }
-    const covered = brokers.filter(isCovered);
-    const verb = covered.some(({observing}) => observing) ? "would be protected in full mode" : `${covered.length === 1 ? "is" : "are"} protected`;
+    const ready = brokers.filter(isReady);
+    const verb = ready.some(({observing}) => observing) ? "would be protected in full mode" : `${ready.length === 1 || brokers.length === 1 ? "is" : "are"} protected`;
     const most = mostAtStake(brokers);
-    return `${number(covered.length)} of ${count(brokers.length, "broker")} ${verb}.`
-        + (most === undefined ? "" : ` ${most.broker} has the most at stake${isCovered(most) ? "" : ", and is not covered now"}. ${stakeSentence(most)}`);
+    return `${number(ready.length)} of ${count(brokers.length, "broker")} ${verb}.`
+        + (most === undefined ? "" : ` ${most.broker} has the most at stake${isReady(most) ? "" : ", and is not protected now"}. ${stakeSentence(most)}`);
 }
 
 /** @param brokers worst first */
@@ -133,7 +133,7 @@ function coverageFigure(brokers) {
     const label = "Brokers covered";
     return brokers.length === 0 ? {label, value: "–"} : {
         label,
-        value: number(brokers.filter(isCovered).length),
+        value: number(brokers.filter(({kind}) => kind !== "not-covered").length),
         unit: `of ${number(brokers.length)}`,
         note: othersOf(brokers) || "All are protected.",
         sign: stateOf(brokers[0]).sign,
@@ -179,7 +179,7 @@ function brokerRow(broker) {
         verdictCell(broker),
         ...stakeCells(broker),
         periodOf(broker),
-        isCovered(broker) ? "" : {text: broker.cause, note: broker.remedy},
+        isReady(broker) ? "" : {text: broker.cause, note: broker.remedy},
     ];
 }
 

@@ -8,7 +8,7 @@
 
 import {hasCause, hasDeadLetters, isCut} from "./lag.js";
 import {hrefOf} from "./address.js";
-import {number} from "./words.js";
+import {count, number} from "./words.js";
 
 /** As in conf/monitoring/alerts.yml. */
 const ENTRIES_BEHIND_MAX = 10_000;
@@ -27,6 +27,10 @@ export function judge(cluster, health, brokers = [], verdicts = {brokers: []}, g
     const links = groups.listing === undefined ? [] : groupLinks(groups.listing);
     const brokerLinks = protectionLinks(verdicts.brokers ?? []);
     const verdict = {...judgeCluster(cluster, health, brokers), links, brokerLinks};
+    const inPilot = (verdicts.brokers ?? []).filter(({observing}) => observing).length;
+    if (inPilot > 0) {
+        verdict.summary += ` ${count(inPilot, "broker")} ${inPilot === 1 ? "is" : "are"} in a pilot, and not protected yet.`;
+    }
     if (verdict.level !== "well") {
         return verdict;
     }
@@ -59,8 +63,8 @@ function protectionLinks(brokers) {
 
 /** The node counts statuses. It sorts groups that lose messages before all healthy groups, so the page counts those. */
 function groupLinks({groups, statuses, unknown, next}) {
-    const counted = (status, sign, count) =>
-        count > 0 ? [{text: `${number(count)} ${status}`, sign, href: hrefOf({status})}] : [];
+    const counted = (status, sign, some) =>
+        some > 0 ? [{text: `${number(some)} ${status}`, sign, href: hrefOf({status})}] : [];
     const cut = isCut({groups, next});
     const listed = (what, some) => some.length === 0 ? [] : [{
         text: `${cut ? "≥ " : ""}${number(some.length)} ${what}`,
@@ -195,8 +199,8 @@ function majority(cluster) {
 }
 
 function responding(cluster) {
-    const count = cluster.members.filter((member) => member.reachable).length;
-    return `${count} of ${cluster.members.length} members are responding.`;
+    const reachable = cluster.members.filter((member) => member.reachable).length;
+    return `${reachable} of ${cluster.members.length} members are responding.`;
 }
 
 function standing(cluster) {
