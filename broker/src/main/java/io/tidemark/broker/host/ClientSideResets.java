@@ -35,6 +35,9 @@ final class ClientSideResets implements ConsumerResets {
      */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(40);
 
+    /** Within that pause, and after the client has dropped its queue. */
+    private static final long WAKE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private final BrokerController controller;
     private final PluginLog logger;
 
@@ -52,6 +55,9 @@ final class ClientSideResets implements ConsumerResets {
 
         /** The consumers that have been sent this reset. */
         final Set<Channel> notified = ConcurrentHashMap.newKeySet();
+
+        /** When to end the long polls of the consumers that were notified last; null if that is done. */
+        volatile @Nullable Long wakeNanos;
 
         Pending(long offset) {
             this.offset = offset;
@@ -94,7 +100,20 @@ final class ClientSideResets implements ConsumerResets {
         if (!reset.notified.containsAll(consumers(row).keySet())) {
             notifyConsumers(row);
         }
+        endLongPollsIfDue(row, queueId, reset);
         return true;
+    }
+
+    /**
+     * A Java client moves its offset to the queue's end when a long poll from before the reset returns empty. After the client's
+     * pause, that would overwrite the reset, and skip all messages in between.
+     */
+    private void endLongPollsIfDue(String row, int queueId, Pending reset) {
+        Long dueNanos = reset.wakeNanos;
+        if (dueNanos != null && System.nanoTime() - dueNanos >= 0) {
+            reset.wakeNanos = null;
+            controller.getPullRequestHoldService().notifyMessageArriving(RowNames.topic(row), queueId, Long.MAX_VALUE);
+        }
     }
 
     @Override
@@ -139,6 +158,7 @@ final class ClientSideResets implements ConsumerResets {
                 Pending reset = pending.get(ConsumerResets.key(row, queueId));
                 if (reset != null && reset.notified.add(channel)) {
                     offsets.put(queueId, reset.offset);
+                    reset.wakeNanos = System.nanoTime() + WAKE_NANOS;
                 }
             }
             if (!offsets.isEmpty()) {

@@ -56,6 +56,8 @@ final class MistakenGroups {
             for (String group : List.of("blocked", "retrying")) {
                 statuses.await(group, GroupStatus.STALLED);
                 requireText("groups describe " + group, 0, "--to-offset 6");
+                // Starts a new long poll, which outlasts the client's pause after a client-side reset.
+                broker.admin().send(group, 0, Map.of(), new byte[1]);
                 tools.shell("tidemark offsets reset -g " + group + " -t " + group + " --to-offset 6 --execute", 0);
             }
         });
@@ -74,7 +76,7 @@ final class MistakenGroups {
             statuses.await(
                     "a stall at 6",
                     "blocked",
-                    group -> group.status() == GroupStatus.STALLED && Objects.equals(group.lag(), MESSAGES - 6));
+                    group -> group.status() == GroupStatus.STALLED && Objects.equals(group.lag(), MESSAGES + 1 - 6));
             requireCause("blocked", "reset-waiting", List.of("blocked"), "A reset is waiting");
         });
         report.check("a consumer with a full cache follows its reset, or the reset waits", () -> {
