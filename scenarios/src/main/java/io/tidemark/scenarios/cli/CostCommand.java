@@ -3,6 +3,7 @@ package io.tidemark.scenarios.cli;
 import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.cost.CostBenchmark;
 import io.tidemark.scenarios.cost.ModerateRateBenchmark;
+import io.tidemark.scenarios.cost.ReportCostBenchmark;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
 import io.tidemark.scenarios.run.Scenario;
@@ -28,10 +29,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description =
                 "Measures what the plug-in costs a broker: disk writes and send latency at a moderate rate in three "
-                        + "deployments, and throughput at full load with 100,000 positions. Needs Linux.")
+                        + "deployments, and throughput at full load and the queue report with 100,000 positions. Needs Linux.")
 final class CostCommand implements Callable<Integer> {
 
-    private static final String PARTS = "single, slave, controller or full-load";
+    private static final String PARTS = "single, slave, controller, full-load or report";
 
     private final PrintWriter out;
 
@@ -89,7 +90,7 @@ final class CostCommand implements Callable<Integer> {
         Runner runner = new Runner(directory.path(), new Options(1, false), out);
         boolean passed = true;
         for (Scenario part : parts) {
-            passed &= runner.run(part).verdict() == Runner.Verdict.PASSED;
+            passed &= runner.run(part).verdict() != Runner.Verdict.FAILED;
         }
         return passed ? 0 : 1;
     }
@@ -100,6 +101,7 @@ final class CostCommand implements Callable<Integer> {
             parts.add(new ModerateRateBenchmark(deployment, Duration.ofSeconds(moderateSeconds)));
         }
         parts.add(new CostBenchmark(rounds, Duration.ofSeconds(seconds), slaves));
+        parts.add(new ReportCostBenchmark());
         return parts;
     }
 

@@ -19,10 +19,15 @@ final class CpuTime {
 
     /** Returns the sum over the plug-in's live threads. Needs Linux. */
     static Duration ofPluginThreads(long pid) throws IOException {
+        return ofThreads(pid, "tidemark-");
+    }
+
+    /** @param prefix of the threads' names, of which Linux keeps 15 characters */
+    static Duration ofThreads(long pid, String prefix) throws IOException {
         long nanos = 0;
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
             for (Path thread : threads) {
-                nanos += nanosIfNamed(thread, "tidemark-");
+                nanos += nanosIfNamed(thread, prefix);
             }
         }
         return Duration.ofNanos(nanos);
