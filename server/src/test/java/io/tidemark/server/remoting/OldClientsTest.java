@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.ErrorKind;
@@ -51,6 +52,13 @@ class OldClientsTest {
         for (ServedStore node : nodes) {
             node.close();
         }
+    }
+
+    @Test
+    void rocketMq4LeavesNettysLoggingToLaterTests() throws Exception {
+        InternalLoggerFactory before = InternalLoggerFactory.getDefaultFactory();
+        new RocketMq4Client(address(node(ALLOWED)), "billing", SECRET).close();
+        assertThat(InternalLoggerFactory.getDefaultFactory()).isSameAs(before);
     }
 
     /** The client notices a closed connection only by its timeout of 5 s, so all cases run at the same time. */

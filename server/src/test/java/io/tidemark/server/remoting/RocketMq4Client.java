@@ -1,5 +1,6 @@
 package io.tidemark.server.remoting;
 
+import io.netty.util.internal.logging.InternalLoggerFactory;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.URL;
@@ -40,6 +41,7 @@ public final class RocketMq4Client implements AutoCloseable {
      */
     public RocketMq4Client(String nameServer, String accessKey, String secretKey)
             throws IOException, ReflectiveOperationException {
+        keepNettysLogging();
         Object config = type("client.ClientConfig").getConstructor().newInstance();
         config.getClass().getMethod("setNamesrvAddr", String.class).invoke(config, nameServer);
         Object credentials = type("acl.common.SessionCredentials")
@@ -81,6 +83,13 @@ public final class RocketMq4Client implements AutoCloseable {
     public void close() throws IOException, ReflectiveOperationException {
         callTransport("shutdown");
         loader.close();
+    }
+
+    /** RocketMQ redirects Netty's logging once, for the whole JVM, to classes that cannot be loaded after {@link #close}. */
+    private void keepNettysLogging() throws ReflectiveOperationException {
+        InternalLoggerFactory factory = InternalLoggerFactory.getDefaultFactory();
+        type("remoting.netty.NettyLogger").getMethod("initNettyLogger").invoke(null);
+        InternalLoggerFactory.setDefaultFactory(factory);
     }
 
     private void callTransport(String method) throws ReflectiveOperationException {
