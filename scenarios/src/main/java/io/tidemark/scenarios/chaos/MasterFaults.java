@@ -82,14 +82,16 @@ record MasterFaults(Site site, Clients clients, Broker master) {
             Broker successor = failOver();
             links.forEach(Link::reset);
             clients.consume(successor);
-        } else {
-            links.addAll(site.network().toTidemark(master));
-            links.forEach(Link::cut);
-            fault.awaitEnd();
-            master.kill();
-            links.forEach(Link::reset);
-            bringBack(failOver());
+            // Until it is fenced, the old master publishes the progress of the delayed messages and retries that it
+            // writes alone.
+            return Set.of(Cause.LOST_TAIL);
         }
+        links.addAll(site.network().toTidemark(master));
+        links.forEach(Link::cut);
+        fault.awaitEnd();
+        master.kill();
+        links.forEach(Link::reset);
+        bringBack(failOver());
         return Set.of();
     }
 
