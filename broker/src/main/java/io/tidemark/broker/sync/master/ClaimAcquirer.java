@@ -24,7 +24,7 @@ final class ClaimAcquirer {
      * How long a new master must itself see the holder silent. The holder's idle time alone is no proof, because it includes
      * outages of Tidemark and the difference between two nodes' clocks.
      */
-    private static final long OBSERVED_NANOS = TimeUnit.MILLISECONDS.toNanos(Publisher.HEARTBEAT_MILLIS);
+    private static final long WATCHED_NANOS = TimeUnit.MILLISECONDS.toNanos(Publisher.HEARTBEAT_MILLIS);
 
     /** How long after a new master's arrival a write of the holder shows that both are alive. */
     private static final long CONTEST_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -41,9 +41,9 @@ final class ClaimAcquirer {
     private @Nullable Long contestedNanos;
 
     /** The other holder's claim as first seen in its present state, and when that was. */
-    private @Nullable Claim observed;
+    private @Nullable Claim watched;
 
-    private long observedNanos;
+    private long watchedNanos;
     /** Whether the other holder has kept writing, so that the claim is not this broker's to take. */
     private boolean hasRival;
 
@@ -68,7 +68,7 @@ final class ClaimAcquirer {
 
     /** Whether this claimant only waits to be sure that another holder is dead. */
     boolean awaitsSilentHolder() {
-        return observed != null && !sawWrite && token == 0;
+        return watched != null && !sawWrite && token == 0;
     }
 
     /** Takes the claim if that is allowed, and returns the claim as it is afterwards. */
@@ -108,17 +108,17 @@ final class ClaimAcquirer {
         if (contestedNanos == null) {
             contestedNanos = now;
         }
-        if (observed == null || observed.token != claim.token || observed.sequence != claim.sequence) {
-            hasRival |= observed != null && now - contestedNanos >= CONTEST_NANOS;
-            sawWrite |= observed != null;
-            observed = claim;
-            observedNanos = now;
+        if (watched == null || watched.token != claim.token || watched.sequence != claim.sequence) {
+            hasRival |= watched != null && now - contestedNanos >= CONTEST_NANOS;
+            sawWrite |= watched != null;
+            watched = claim;
+            watchedNanos = now;
         }
-        return !hasRival && claim.idleMillis >= DEAD_MILLIS && now - observedNanos >= OBSERVED_NANOS;
+        return !hasRival && claim.idleMillis >= DEAD_MILLIS && now - watchedNanos >= WATCHED_NANOS;
     }
 
     /** Reports that Tidemark was unreachable, which may have silenced the holder too. */
     void interrupted() {
-        observed = null;
+        watched = null;
     }
 }
