@@ -218,8 +218,8 @@ final class Simulation {
             }
         }
         // Restoring what a failed start has overwritten is no reset.
-        // Nor is the empty file of such a start, after which FAIL_TO_START requires protection.
-        if (old.digest() != host.store.savedDigest && old.digest() != new Tables().digest()) {
+        // Nor is a file without offsets, which such a start leaves too. FAIL_TO_START requires protection after it.
+        if (old.digest() != host.store.savedDigest && (old.twinHasOffsets() || old.retries.own() > 0)) {
             file.retries = new Delays(old.retries.own(), old.retries.own(), world.newId(), old.retries.dependency());
         }
         host.store.file = file;
