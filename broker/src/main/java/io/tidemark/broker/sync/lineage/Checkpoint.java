@@ -18,6 +18,11 @@ public final class Checkpoint {
         return new Checkpoint(position, position == 0 ? 0 : log.digest(position));
     }
 
+    /** Whether the log from which this checkpoint was taken has since been truncated before it. */
+    public boolean isLostFrom(MessageLog log) {
+        return of(log, position).digest != digest;
+    }
+
     /** Whether a log starts with this prefix. The empty prefix proves nothing, so it is in no log that had messages at {@code logEnd}. */
     public boolean isIn(MessageLog log, long logEnd) {
         return position == 0 ? logEnd == 0 : digest != MessageLog.NONE && log.digest(position) == digest;

@@ -5,6 +5,7 @@ import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.journal.StandbyJournal;
+import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.port.BrokerOffsets;
@@ -51,6 +52,9 @@ public final class SlaveTerm extends Term {
 
     /** The commits that have not been passed on: row name to queue id to offset. */
     private final Map<String, SortedMap<Integer, Long>> commits = new HashMap<>();
+
+    /** The log that those commits refer to. */
+    private Checkpoint committedLog = new Checkpoint(0, 0);
 
     private final List<Commits.Waiter> waiters = new ArrayList<>();
 
@@ -184,6 +188,14 @@ public final class SlaveTerm extends Term {
     private void takeCommits() {
         Commits.Taken taken = context.inbox.commits.take();
         waiters.addAll(taken.waiters);
+        if (!commits.isEmpty() && committedLog.isLostFrom(context.store.log)) {
+            commits.clear();
+            failWaiters("this broker is a slave, and its log was truncated; commit on the master");
+            return;
+        }
+        if (!taken.positions.isEmpty()) {
+            committedLog = Checkpoint.of(context.store.log, context.store.log.end());
+        }
         taken.positions.forEach((row, queueIds) -> {
             for (int queueId : queueIds) {
                 Long offset = context.store.ownOffset(row, queueId);
