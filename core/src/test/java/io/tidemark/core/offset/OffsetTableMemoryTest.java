@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.function.Consumer;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 
 /** What a table costs, by the virtual machine's own count. */
@@ -64,17 +66,12 @@ class OffsetTableMemoryTest {
 
     /** The bound is the design's: 36 bytes per position with 8 queues per row, including moved times and keys of 57 characters. */
     @Test
-    void positionCostsAtMostThirtySixBytes() {
-        long before = heapUsed();
-        for (int r = 0; r < ROWS; r++) {
-            String row = RowKey.of("", "a-topic-of-26-chars-%06d".formatted(r), "a-consumer-group-of-30-chars-x");
-            table.apply(r + 1, 1, TIME, editor -> {
-                for (int queueId = 0; queueId < QUEUES; queueId++) {
-                    editor.put(row, queueId, queueId);
-                }
-            });
-        }
-        long bytes = heapUsed() - before;
+    void positionCostsAtMostThirtySixBytes() throws JMException {
+        // The first use loads classes and locale data, which are no cost of the table.
+        fill(new OffsetTable(), 1);
+        long before = liveBytes();
+        fill(table, ROWS);
+        long bytes = liveBytes() - before;
 
         assertThat(table.positions()).isEqualTo((long) ROWS * QUEUES);
         assertThat((double) bytes / table.positions()).as("bytes a position").isBetween(8.0, 36.0);
@@ -94,6 +91,17 @@ class OffsetTableMemoryTest {
         assertThat(table.heapBytes()).isZero();
     }
 
+    private static void fill(OffsetTable table, int rows) {
+        for (int r = 0; r < rows; r++) {
+            String row = RowKey.of("", "a-topic-of-26-chars-%06d".formatted(r), "a-consumer-group-of-30-chars-x");
+            table.apply(r + 1, 1, TIME, editor -> {
+                for (int queueId = 0; queueId < QUEUES; queueId++) {
+                    editor.put(row, queueId, queueId);
+                }
+            });
+        }
+    }
+
     private void apply(long index, int queueId, long offset) {
         table.apply(index, 1, TIME, editor -> editor.put("TopicA@GroupA", queueId, offset));
     }
@@ -105,8 +113,20 @@ class OffsetTableMemoryTest {
         return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
-    private static long heapUsed() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    /** The heap's usage includes gaps that G1 does not compact. The serial collector closes them in every fourth collection. */
+    private static long liveBytes() throws JMException {
+        long least = Long.MAX_VALUE;
+        for (int collection = 0; collection < 4; collection++) {
+            String histogram = ManagementFactory.getPlatformMBeanServer()
+                    .invoke(
+                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                            "gcClassHistogram",
+                            new Object[] {new String[0]},
+                            new String[] {String[].class.getName()})
+                    .toString()
+                    .strip();
+            least = Math.min(least, Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1)));
+        }
+        return least;
     }
 }
