@@ -152,11 +152,14 @@ public final class Browser implements AutoCloseable {
                 .asText();
     }
 
-    /** Waits until an element's text contains {@code expected}. */
+    /** Waits until an element exists and its text contains {@code expected}. */
     public void awaitText(String selector, String expected) {
+        String script = "return document.querySelector(arguments[0])?.innerText ?? null";
         await(selector + " shows '" + expected + "'")
                 .atMost(ClusterNode.PATIENCE)
-                .until(() -> text(selector), text -> text.contains(expected));
+                .until(
+                        () -> evaluate(script, selector),
+                        text -> text.isTextual() && text.asText().contains(expected));
     }
 
     /** Saves the visible part of the page as a PNG file. */
