@@ -120,7 +120,6 @@ public final class LagTracker {
         queues.subscribers().forEach((group, all) -> subscriptions.put(group, new Subscriptions(all)));
         Map<String, Set<Integer>> lostResets = resets.lost();
         Set<String> missing = missingRows(live);
-        rows.keySet().removeIf(key -> !live.containsKey(key) && !missing.contains(key));
         Map<String, TopicBounds> topics = new HashMap<>();
         List<TrackedRow> lagging = new ArrayList<>();
         List<TrackedRow> onlyLosses = new ArrayList<>();
@@ -143,7 +142,10 @@ public final class LagTracker {
             observe.accept(key, positions);
         });
         missing.forEach(key -> observe.accept(key, Collections.emptyMap()));
-        groups.values().removeIf(group -> !group.hasRows());
+        groups.values().removeIf(group -> group.rows() == 0);
+        if (rows.size() > groups.values().stream().mapToInt(TrackedGroup::rows).sum()) {
+            rows.keySet().removeIf(key -> !live.containsKey(key) && !missing.contains(key));
+        }
         lagging.forEach(row -> row.setActive(isActive(row, now, hasProxy), now));
         lagging.stream()
                 .filter(row -> subscriptions(row).areAll(Subscriber.Style.PULL))

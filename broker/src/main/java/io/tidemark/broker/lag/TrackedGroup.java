@@ -19,7 +19,7 @@ final class TrackedGroup {
     /** -1 before the first pass. */
     private long deadLetters = -1;
 
-    private boolean hasRows;
+    private int rows;
     private boolean inUse;
 
     private static final class Growth {
@@ -39,18 +39,19 @@ final class TrackedGroup {
     }
 
     void startPass() {
-        hasRows = false;
+        rows = 0;
         inUse = false;
     }
 
     /** Records one of the group's rows, and whether it {@linkplain TrackedRow#isInUse is in use}. */
     void addRow(boolean rowInUse) {
-        hasRows = true;
+        rows++;
         inUse |= rowInUse;
     }
 
-    boolean hasRows() {
-        return hasRows;
+    /** Returns the number of rows in the current pass. */
+    int rows() {
+        return rows;
     }
 
     boolean isInUse() {

@@ -156,7 +156,9 @@ final class TrackedRow {
         if (expiries != null) {
             expiries.values().removeIf(expiry -> expiry.isOver(now));
         }
-        wasReset = false;
+        if (wasReset) {
+            wasReset = false;
+        }
         if (touched) {
             touched = false;
             seenAt = now;
@@ -188,7 +190,10 @@ final class TrackedRow {
                     .behind(backlog == null ? before : backlog.firstWanted(), queue.start, now);
         }
         if (Math.max(offset, queue.start) >= queue.end) {
-            current[queueId] = null;
+            // Most positions have no lag, and a needless store would make the garbage collector scan their row.
+            if (current[queueId] != null) {
+                current[queueId] = null;
+            }
             return false;
         }
         if (backlog == null) {

@@ -98,6 +98,19 @@ class LagTrackerTest {
     }
 
     @Test
+    void aDeletedRowIsForgottenEvenIfAnotherTakesItsPlace() {
+        queues.end = 5;
+        commit(ROW, 0, 1);
+        assertThat(afterPasses(3).waitingMillis()).isEqualTo(10_000);
+        table.remove(ROW);
+        commit("orders@audit", 0, 1);
+        pass();
+
+        commit(ROW, 0, 1);
+        assertThat(afterPasses(1).waitingMillis()).isZero();
+    }
+
+    @Test
     void consumersRunWhileTheySendRequestsOrSubscribeToTheTopic() {
         queues.end = 5;
         commit(ROW, 0, 1);
