@@ -83,8 +83,8 @@ record MasterFaults(Site site, Clients clients, Broker master) {
             links.forEach(Link::reset);
             clients.consume(successor);
             // Until it is fenced, the old master publishes the progress of the delayed messages and retries that it
-            // writes alone.
-            return Set.of(Cause.LOST_TAIL);
+            // writes alone. A DLedger leader cannot commit them without a majority.
+            return site.topology() == Topology.CONTROLLER ? Set.of(Cause.LOST_TAIL) : Set.of();
         }
         links.addAll(site.network().toTidemark(master));
         links.forEach(Link::cut);

@@ -81,6 +81,10 @@ final class Site {
         return setup.topology().elects();
     }
 
+    Topology topology() {
+        return setup.topology();
+    }
+
     List<Broker> members() {
         return members;
     }
