@@ -78,6 +78,8 @@ public final class RocketMqServer implements AutoCloseable {
         broker.set("maxHashSlotNum", 5_000);
         broker.set("diskMaxUsedSpaceRatio", 99);
         broker.set("autoCreateTopicEnable", false);
+        // RocketMQ 5 spins on one core until the first such interval has passed, by default for up to 10 s.
+        broker.set("transactionMetricFlushInterval", 1_000);
         return broker;
     }
 

@@ -46,6 +46,7 @@ final class LoadedBroker {
         List.of("-Xms1g", "-Xmx1g", "-XX:TieredStopAtLevel=4").forEach(broker::addJvmOption);
         broker.set("mappedFileSizeCommitLog", 256 << 20);
         broker.set("mappedFileSizeConsumeQueue", 6_000_000);
+        broker.unset("transactionMetricFlushInterval");
         return broker;
     }
 

@@ -98,6 +98,7 @@ public record ModerateRateBenchmark(Deployment deployment, Duration period) impl
             // sizes.
             member.unset("mappedFileSizeCommitLog");
             member.unset("mappedFileSizeConsumeQueue");
+            member.unset("transactionMetricFlushInterval");
         }
         List<Broker> brokers = new ArrayList<>();
         Traffic traffic;
