@@ -3,8 +3,10 @@ package io.tidemark.failover.cluster;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -86,8 +88,11 @@ public final class FreePorts {
         if (!isLocal(host)) {
             return true; // The address is in a node's own network namespace.
         }
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(host))) {
-            return socket.isBound();
+        // A process that is just being started shares the probe, and would keep a listening one open for a moment.
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(host, port));
+            return true;
         } catch (BindException e) {
             return false;
         }
