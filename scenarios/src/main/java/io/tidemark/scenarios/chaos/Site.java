@@ -74,6 +74,7 @@ final class Site {
             network.relaySlave(members.get(0), members.get(1));
             members.get(1).kill();
             launchBrokers();
+            members.get(1).awaitStarted();
         }
     }
 
