@@ -90,11 +90,15 @@ final class DelayOracle {
         Set<Exemption> used = EnumSet.noneOf(Exemption.class);
         Optional.ofNullable(oracle.protection.exemption(broker, position)).ifPresent(used::add);
         long floor = oracle.floor(position, queue, oracle.protection.owed(broker, position));
+        // One offset cannot both return to the operator's file and pass what another master has delivered since.
+        boolean owesLater = queue.stream()
+                .limit(floor)
+                .anyMatch(
+                        message -> isDelivered(message, broker.store) && !wasDeliveredBefore(message, table.putBack()));
+        boolean isPutBack = !followed.contains(table.putBack()) && table.putBack() > restoredAt && !owesLater;
         for (int at = 0; at < queue.size(); at++) {
             boolean delivered = isDelivered(queue.get(at), broker.store);
-            boolean putBack = !followed.contains(table.putBack())
-                    && table.putBack() > restoredAt
-                    && wasDeliveredBefore(queue.get(at), table.putBack());
+            boolean putBack = isPutBack && wasDeliveredBefore(queue.get(at), table.putBack());
             if (at >= start.twin() && at < start.own() && (putBack || !delivered)) {
                 Exemption exemption = passed.get(queue.get(at));
                 if (putBack || exemption == null) {
