@@ -49,7 +49,8 @@ class EvidenceTest extends RulesFixture {
             SAME      | 2:22          | true
             SHORT     | 1:30 sent     | true
             SAME      | 3:30 same     | true
-            SAME      | 3:30          | false
+            SAME      | 3:30 seen     | false
+            SAME      | 3:30          | true
             SAME      | 3:20          | true
             SAME      | 1:30          | true
             SAME      | 0:0           | false

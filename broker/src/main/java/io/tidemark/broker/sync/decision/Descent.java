@@ -4,6 +4,7 @@ import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.TableState;
 import java.util.BitSet;
+import java.util.Collection;
 
 /** Derives from the {@link Decision}s what a table may say about itself afterwards. Used once, by one thread. */
 public final class Descent {
@@ -39,6 +40,17 @@ public final class Descent {
     public void addUnstampedReset(String row) {
         contested.set(Stamps.bucket(row));
         mixed.set(Stamps.bucket(row));
+    }
+
+    /**
+     * Keeps the table's unsent resets on record, even where they have left the offsets that the compared state has. Tidemark may have moved on
+     * from that state, and its progress must not undo them.
+     */
+    public void keepUnsentResets(Collection<String> rows) {
+        rows.stream().mapToInt(Stamps::bucket).filter(evidence::hasUnsentReset).forEach(bucket -> {
+            contested.set(bucket);
+            leads = true;
+        });
     }
 
     /** Whether the table keeps any offset that may lie on the other side of a reset. */

@@ -101,7 +101,7 @@ public final class Evidence {
                 .with(Fact.ANCESTOR, table == Table.OLDER)
                 .with(Fact.BLANK, table == Table.LOST)
                 .with(Fact.UP_TO_DATE, relation.isOnLatestBranch && isNew)
-                .with(Fact.LACKS_REVISION, relation.lacksRevision)
+                .with(Fact.LACKS_REVISION, lacksRevision(own.hasUnmasteredReset()))
                 .with(Fact.OBSERVER, mode == Mode.OBSERVE)
                 .with(Fact.RESETS_INCLUDED, relation.includesResets);
     }
@@ -111,8 +111,22 @@ public final class Evidence {
         if (own.stamps.agree(lineage.stamps, bucket)) {
             return facts.with(Fact.SAME_STAMP, true).with(Fact.RESETS_INCLUDED, true);
         }
-        boolean hasUnsentReset = own.has(TableState.resetFlag(bucket)) && relation.order != Table.OLDER;
-        return hasUnsentReset ? facts.with(Fact.RESETS_INCLUDED, false) : facts;
+
+        return hasUnsentReset(bucket)
+                ? facts.with(Fact.RESETS_INCLUDED, false).with(Fact.LACKS_REVISION, lacksRevision(true))
+                : facts;
+    }
+
+    /** A reset that the broker made without a merge may be later than any of Tidemark's, unless the table began without offsets. */
+    private boolean lacksRevision(boolean hasOwnReset) {
+        return relation.lacksRevision && (!hasOwnReset || table == Table.LOST);
+    }
+
+    /** Whether a master has reset one of the bucket's rows before a merge, and Tidemark's offsets do not include that. */
+    boolean hasUnsentReset(int bucket) {
+        return own.has(TableState.resetFlag(bucket))
+                && relation.order != Table.OLDER
+                && !own.stamps.agree(lineage.stamps, bucket);
     }
 
     /** Decides a lower offset in a row whose stamp differs. The broker takes that only if it takes all offsets. */
@@ -152,12 +166,12 @@ public final class Evidence {
 
     /**
      * Whether Tidemark's offsets may be a backup that the table descends from. Its changes would then have been applied long ago. A
-     * descendant has a higher mark, on a branch that the backup lacks.
+     * descendant has the backup's revision, and a higher mark on a branch that the backup lacks.
      */
     private boolean mayFollowBackup() {
         return table == Table.DIVERGED
                 && lineage.indexOf(own.version.branch) < 0
-                && (own.version.mark == 0 || own.version.mark > lineage.latest().mark);
+                && (own.version.mark == 0 || (own.version.mark > lineage.latest().mark && !relation.lacksRevision));
     }
 
     /**

@@ -28,7 +28,6 @@ import static io.tidemark.broker.sync.decision.Fact.UP_TO_DATE;
 import static io.tidemark.broker.sync.decision.Fact.USABLE;
 
 import java.util.Arrays;
-import java.util.List;
 
 /** The lines of the decision table, in order. docs/internals/broker-plugin.md has the same table with the reason for each line. */
 public enum Rule {
@@ -44,8 +43,7 @@ public enum Rule {
     NEW_POSITION(Difference.RESET, all(HELD, MISSING, SAME_LOG, USABLE, RESETS_INCLUDED), MOVED),
     LOST_POSITION(Difference.RESET, all(HELD, MISSING, BLANK), MOVED, UNCLAIMED),
     IMPORTED_RESET(Difference.RESET, all(HELD, UNCLAIMED), MERGED, SERVED),
-    LATER_RESET(Difference.RESET, all(HELD, LACKS_REVISION, RESETS_INCLUDED), SAME_STAMP, SERVED),
-    LOST_RESET(Difference.RESET, all(HELD, LACKS_REVISION, BLANK), SAME_STAMP, SERVED),
+    LATER_RESET(Difference.RESET, all(HELD, LACKS_REVISION), SAME_STAMP, SERVED),
     FOLLOWED(Difference.DOUBT, all(HELD)),
 
     // The broker keeps its offset, whichever is later.
@@ -69,7 +67,7 @@ public enum Rule {
     WITNESSED_LEAD(Difference.AHEAD, all(UP_TO_DATE, SAW_CHANGE), SAW_RESET),
     UNKNOWN(Difference.DOUBT, all());
 
-    private static final List<Rule> IN_ORDER = Arrays.asList(values());
+    private static final Rule[] IN_ORDER = values();
 
     final Difference difference;
     private final int required;

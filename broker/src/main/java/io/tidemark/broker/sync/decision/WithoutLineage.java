@@ -25,7 +25,8 @@ final class WithoutLineage {
         relation.order = order(claim, own);
         relation.includesResets = relation.order == Evidence.Table.OLDER || relation.order == Evidence.Table.EQUAL;
         relation.isOnLatestBranch = true;
-        relation.lacksRevision = relation.log != Evidence.Log.UNCLAIMED;
+        // Without revisions, any table may lack one unless it is newer.
+        relation.lacksRevision = relation.log != Evidence.Log.UNCLAIMED && relation.order != Evidence.Table.NEWER;
         return relation;
     }
 
