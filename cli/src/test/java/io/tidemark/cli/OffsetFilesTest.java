@@ -97,7 +97,9 @@ class OffsetFilesTest {
         command("export " + file + " --format tidemark");
         Files.writeString(file, Files.readString(file).replace("{\"0\":50}", "{\"0\":" + offset + "}"));
         String line = "import " + file + " --allow-backwards --execute";
-        assertThat(command(line).exitCode()).isOne();
+        CommandRun rejected = command(line);
+        assertThat(rejected.exitCode()).isOne();
+        assertThat(rejected.err()).contains("offsets import --edited");
 
         CommandRun result = command(line + " --edited");
 

@@ -89,7 +89,10 @@ public final class PositionFileReader {
             List<Position> positions = positions(name, file.table(), "");
             return new PositionFile(FileFormat.tidemark, true, positions, new RefusedEntries(), List.of());
         } catch (SnapshotFormatException e) {
-            throw unusable(name, e.problem(), e);
+            String remedy = e.problem().contains("crc32c") && !edited
+                    ? ". If you edited it, use 'tidemark offsets import --edited'"
+                    : "";
+            throw unusable(name, e.problem() + remedy, e);
         } catch (NotTextException e) {
             throw unusable(name, CorruptFile.problem(name, e), e);
         } catch (UnusableFileException e) {
