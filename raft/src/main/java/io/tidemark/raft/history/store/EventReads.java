@@ -140,7 +140,8 @@ final class EventReads {
     HistoryPage<HistoryEvent> ofOperation(long revision) throws RocksDBException {
         StoredEvent named = view.event(revision);
         if (named == null) {
-            return view.page(view.coverage.has(span -> span.hasEntry(revision)), events, "");
+            return view.page(
+                    revision > view.now.index() || view.coverage.has(span -> span.hasEntry(revision)), events, "");
         }
         long operation = named.author().operation();
         if (operation == 0) {

@@ -89,6 +89,9 @@ class HistoryReadsTest extends HistoryFixture {
                 .map(HistoryEvent.Change::after)
                 .containsExactly(1L, 2L, 3L, 5L);
         assertThat(node.operation(commit).items()).isEmpty();
+        assertThat(node.operation(commit + 1_000).complete())
+                .as("a future revision is no gap")
+                .isTrue();
     }
 
     @Test
