@@ -42,6 +42,10 @@ final class Stakes {
         final long startMillis;
         final Map<String, Sum> groups = new HashMap<>();
         long samples;
+
+        /** The samples that divide their figure among groups, which those of older jars do not. */
+        long groupSamples;
+
         Sum without = Sum.NONE;
         Sum with = Sum.NONE;
 
@@ -62,6 +66,8 @@ final class Stakes {
         }
         Day day = days.getLast();
         day.samples++;
+        day.groupSamples +=
+                forecast.repeatsWithout() == 0 || !report.topGroups().isEmpty() ? 1 : 0;
         day.without = day.without.plus(Sum.of(forecast.repeatsWithout()));
         day.with = day.with.plus(Sum.of(forecast.repeatsWith()));
         report.topGroups().forEach((group, repeats) -> day.groups.merge(group, Sum.of(repeats), Sum::plus));
@@ -82,6 +88,7 @@ final class Stakes {
             return null;
         }
         long samples = days.stream().mapToLong(day -> day.samples).sum();
+        long groupSamples = days.stream().mapToLong(day -> day.groupSamples).sum();
         Sum without = days.stream().map(day -> day.without).reduce(Sum.NONE, Sum::plus);
         Sum with = days.stream().map(day -> day.with).reduce(Sum.NONE, Sum::plus);
         Map<String, Sum> groups = new HashMap<>();
@@ -95,7 +102,7 @@ final class Stakes {
                 highest(groups, GROUPS_SHOWN)
                         .map(group -> new Stake.Group(
                                 group.getKey(),
-                                group.getValue().mean(samples),
+                                group.getValue().mean(groupSamples),
                                 group.getValue().peak()))
                         .toList());
     }

@@ -31,6 +31,7 @@ class PilotTest {
     private String mode = "observe";
     private String kind = "observing";
     private boolean knowsRetirement;
+    private boolean namesGroups = true;
     private BrokerMembers node = startNode();
 
     @BeforeEach
@@ -60,7 +61,7 @@ class PilotTest {
                 "",
                 List.of(),
                 List.of(),
-                Map.of("billing", repeats - 10, "audit", 10L),
+                namesGroups ? Map.of("billing", repeats - 10, "audit", 10L) : Map.of(),
                 Map.of("broker-a", false, "broker-b", knowsRetirement));
         assertThat(node.report("", report)).isTrue();
         return report;
@@ -99,6 +100,18 @@ class PilotTest {
         assertThat(node.checks().get(0).stake())
                 .extracting("periodMillis", "peakWithout")
                 .containsExactly(0L, 25L);
+    }
+
+    @Test
+    void aGroupsMeanLeavesOutTheReportsOfAJarThatNamesNoGroups() {
+        namesGroups = false;
+        report(100);
+        namesGroups = true;
+        report(100);
+
+        assertThat(node.checks().get(0).stake())
+                .extracting("groups")
+                .isEqualTo(List.of(new Stake.Group("billing", 90, 90), new Stake.Group("audit", 10, 10)));
     }
 
     @Test
