@@ -90,7 +90,7 @@ public final class ClaimHandlers {
         });
     }
 
-    /** Returns as much of a notice as fits in the reason of an event. A takeover keeps its main facts, which come last. */
+    /** Returns as much of a notice as fits in the reason of an event. The facts come last, and matter more than the remedy. */
     private static String reason(NoteBrokerRequestHeader header) {
         String reason = header.kind() + ": " + header.text();
         Optional<Takeover> takeover = Takeover.parse(reason);
@@ -100,6 +100,10 @@ public final class ClaimHandlers {
                             takeover.get().sentence(),
                             Math.max(SENTENCE_LENGTH_MIN, Author.TEXT_LENGTH_MAX - facts.length()))
                     + facts;
+        } else if (reason.length() > Author.TEXT_LENGTH_MAX) {
+            int remedy = reason.indexOf(". ");
+            int facts = reason.lastIndexOf(" (");
+            reason = remedy >= 0 && remedy < facts ? reason.substring(0, remedy) + reason.substring(facts) : reason;
         }
         return Authors.shortened(reason, Author.TEXT_LENGTH_MAX);
     }

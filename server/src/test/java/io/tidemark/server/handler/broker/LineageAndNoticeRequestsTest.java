@@ -93,6 +93,17 @@ class LineageAndNoticeRequestsTest {
     }
 
     @Test
+    void theEventOfALongNoticeKeepsItsCauseAndItsFacts() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+
+        succeeded(master.note("late-load", "the cause. " + "Remedy ".repeat(40) + "(positions=3 address=m:1)"));
+
+        assertThat(served.store.lastAuthor())
+                .extracting(Author::reason)
+                .isEqualTo("late-load: the cause (positions=3 address=m:1)");
+    }
+
+    @Test
     void anInformationalNoteIsAnEventButKeepsTheNotice() throws Exception {
         raiseTo(FormatLevel.LINEAGE);
         succeeded(master.note("failed", "text"));
