@@ -71,7 +71,7 @@ record MasterFaults(Site site, Clients clients, Broker master) {
         Signals.send("CONT", master.process().process());
         clients.query(successor);
         clients.consume(successor);
-        return Set.of();
+        return ofDeposedMaster();
     }
 
     Set<Cause> partition(Fault fault) throws IOException, InterruptedException {
@@ -82,9 +82,7 @@ record MasterFaults(Site site, Clients clients, Broker master) {
             Broker successor = failOver();
             links.forEach(Link::reset);
             clients.consume(successor);
-            // Until it is fenced, the old master publishes the progress of the delayed messages and retries that it
-            // writes alone. A DLedger leader cannot commit them without a majority.
-            return site.topology() == Topology.CONTROLLER ? Set.of(Cause.LOST_TAIL) : Set.of();
+            return ofDeposedMaster();
         }
         links.addAll(site.network().toTidemark(master));
         links.forEach(Link::cut);
@@ -115,6 +113,14 @@ record MasterFaults(Site site, Clients clients, Broker master) {
         master.stop();
         bringBack(failOver());
         return Set.of();
+    }
+
+    /**
+     * Until it is fenced, an old master publishes the progress of the delayed messages and retries that it writes alone. A DLedger leader
+     * cannot commit them without a majority.
+     */
+    private Set<Cause> ofDeposedMaster() {
+        return site.topology() == Topology.CONTROLLER ? Set.of(Cause.LOST_TAIL) : Set.of();
     }
 
     private Broker handOver(Broker from, Broker to) throws IOException, InterruptedException {
