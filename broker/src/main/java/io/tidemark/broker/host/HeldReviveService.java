@@ -1,13 +1,19 @@
 package io.tidemark.broker.host;
 
+import java.util.List;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.processor.PopReviveService;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.store.config.BrokerRole;
 
 /**
  * RocketMQ's thread for one revive queue, whose start as a master's service can be postponed. Its first pass may begin at once, and
- * reads its offset only then. It is never paused later, because a pass that is stopped and resumed can skip a retry.
+ * reads its offset only then. Only RocketMQ stops it later, because a pass that is stopped and resumed can skip a retry.
  */
 final class HeldReviveService extends PopReviveService {
+    private static final long ROLE_POLL_MILLIS = 10;
+
+    private final BrokerController controller;
     private boolean holds;
 
     /** Whether the broker wants the passes to run. */
@@ -17,6 +23,26 @@ final class HeldReviveService extends PopReviveService {
 
     HeldReviveService(BrokerController controller, String topic, int queueId) {
         super(controller, topic, queueId);
+        this.controller = controller;
+    }
+
+    /**
+     * RocketMQ can take a minute to stop this service on a deposed master. Meanwhile it would pass retries that a slave cannot write, and
+     * skip them after a fail-back.
+     */
+    @Override
+    protected List<MessageExt> getReviveMessage(long offset, int queueId) {
+        while (runsOnSlave() && !isStopped()) {
+            waitForRunning(ROLE_POLL_MILLIS);
+        }
+        return super.getReviveMessage(offset, queueId);
+    }
+
+    private synchronized boolean runsOnSlave() {
+        return holds
+                && released
+                && controller.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
+                && !controller.getBrokerConfig().isEnableSlaveActingMaster();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host;
 
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -9,19 +10,33 @@ import java.util.concurrent.TimeUnit;
 final class SettledOffset {
     static final long PASS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** By then, RocketMQ itself has saved an offset and copied it to the slaves. */
+    static final long COPY_NANOS = TimeUnit.SECONDS.toNanos(15);
+
     private long settled = -1;
     private long candidate = -1;
     private long candidateNanos;
+    private OptionalLong failedNanos = OptionalLong.empty();
 
     /** Sets an offset that no running pass has committed. */
     void set(long offset) {
         settled = offset;
         candidate = offset;
+        failedNanos = OptionalLong.empty();
+    }
+
+    /**
+     * Reports that the store has rejected a message. The broker also passes a retry that it could not write, and only a successor with an
+     * older offset makes up for that. So offsets settle no sooner than they reach a stock successor.
+     */
+    void writeFailed(long nowNanos) {
+        failedNanos = OptionalLong.of(nowNanos);
     }
 
     /** @param isIdle whether no retry was in flight after {@code committed} was read */
     long update(long committed, boolean isIdle, long nowNanos) {
-        if (isIdle && nowNanos - candidateNanos >= PASS_NANOS) {
+        boolean isDoubtful = failedNanos.isPresent() && nowNanos - failedNanos.getAsLong() < COPY_NANOS;
+        if (isIdle && nowNanos - candidateNanos >= (isDoubtful ? COPY_NANOS : PASS_NANOS)) {
             settled = candidate;
         }
         if (settled == candidate) {
