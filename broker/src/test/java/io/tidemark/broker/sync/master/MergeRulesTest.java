@@ -63,7 +63,8 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:20               | 200  | 100    | held served   | 200 sent
             SAME      | 2:20               | 100  | 100    | held moved    | 150 sent
             SAME      | 2:20 seen          | 200  | 100    | held          | 200 stamp sent
-            SAME      | 3:30               | 200  | 100    | held          | 200 stamp forks sent dropped
+            SAME      | 3:30               | 200  | 100    | held          | 100 pending rewound
+            SAME      | 0:0                | 200  | 100    | held          | 200 stamp forks sent dropped
             SAME      | 2:20 same          | 1500 | 1500   | held          | 1500 sent
             SAME      | 2:20 same          | 200  | 100    | held overflow | 100 pending stamp rewound
             SAME      | 2:20 same          | 200  | 100    | held unseen   | 100 pending stamp rewound
