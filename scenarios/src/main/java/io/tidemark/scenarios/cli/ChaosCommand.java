@@ -77,11 +77,7 @@ final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--delayed", description = "Sends each message through a delay level.")
     private boolean delayed;
 
-    @Option(
-            names = "--set",
-            paramLabel = "KEY=VALUE",
-            description =
-                    "Adds a line to each broker.conf. With tidemarkMode=observe, the brokers fail as stock brokers do.")
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Adds a line to each broker.conf.")
     private Map<String, String> brokerSettings = new LinkedHashMap<>();
 
     @Mixin
