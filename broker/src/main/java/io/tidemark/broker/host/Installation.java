@@ -156,6 +156,9 @@ public final class Installation {
         new RequestHooks(controller, replicator, lag, heartbeats, table, resets, sentResets, pulls, logger).install();
         sentResets.install();
         survivors.install();
+        if (mode != Mode.OBSERVE) {
+            FollowerCopies.install(controller, broker.log());
+        }
         table.announceSavesTo(replicator);
         startThreads(new ReplicatorThreads(replicator, logger), member);
         new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)

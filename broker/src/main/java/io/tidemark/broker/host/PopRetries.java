@@ -1,6 +1,5 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.OwnService;
 import java.util.ArrayList;
@@ -26,22 +25,24 @@ final class PopRetries implements OwnService {
     /** Supplies the map of the checkpoints whose retries are in flight. Supplies null in 5.0, which has none. */
     private final Supplier<@Nullable Object> inFlight;
 
-    private final SettledOffset settled = new SettledOffset();
+    private final SettledOffset settled;
 
     private final MessageStore store;
     private long failedWrites;
 
-    private PopRetries(HeldReviveService service, MessageStore store, String topic, int queueId, Broker broker) {
+    private PopRetries(
+            HeldReviveService service, MessageStore store, String topic, int queueId, RocketMqBroker broker) {
         this.name = "pop" + Integer.toString(queueId, Character.MAX_RADIX);
         this.service = service;
         this.store = store;
+        this.settled = new SettledOffset(broker.log().writeBarrier());
         this.offset = new SystemOffset(broker.offsets(), broker.log(), topic, "CID_RMQ_SYS_REVIVE_GROUP", queueId);
         this.hasLocalRecords = broker::hasLocalPopRecords;
         this.inFlight = ReflectiveAccess.optionalField(service, "inflightReviveRequestMap");
     }
 
     /** Replaces the revive threads of a broker that has not started them. */
-    static List<OwnService> install(BrokerController controller, Broker broker) {
+    static List<OwnService> install(BrokerController controller, RocketMqBroker broker) {
         Object processor = ReflectiveAccess.field(controller, "ackMessageProcessor");
         String topic = (String) ReflectiveAccess.field(processor, "reviveTopic");
         Object[] threads = (Object[]) ReflectiveAccess.field(processor, "popReviveServices");

@@ -101,9 +101,15 @@ final class RocketMqLog implements MessageLog {
     /** Returns DLedger's record of this member's role and term, or null without DLedger. */
     @Nullable
     Object dledgerState() {
-        return config.isEnableDLegerCommitLog()
-                ? ReflectiveAccess.get(ReflectiveAccess.get(store.getCommitLog(), "getdLedgerServer"), "getMemberState")
-                : null;
+        return config.isEnableDLegerCommitLog() ? ReflectiveAccess.get(dledgerServer(), "getMemberState") : null;
+    }
+
+    WriteBarrier writeBarrier() {
+        return config.isEnableDLegerCommitLog() ? WriteBarrier.ofDledger(dledgerServer()) : WriteBarrier.NONE;
+    }
+
+    private Object dledgerServer() {
+        return ReflectiveAccess.get(store.getCommitLog(), "getdLedgerServer");
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.tidemark.broker.host;
 
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A revive offset whose retries have been written. The broker commits the offset without waiting for a retry whose message comes from
@@ -13,10 +15,18 @@ final class SettledOffset {
     /** By then, RocketMQ itself has saved an offset and copied it to the slaves. */
     static final long COPY_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+    private final WriteBarrier barrier;
     private long settled = -1;
     private long candidate = -1;
     private long candidateNanos;
     private OptionalLong failedNanos = OptionalLong.empty();
+
+    /** Whether the log has the candidate's retries. Null until they have been written. */
+    private @Nullable BooleanSupplier isInLog;
+
+    SettledOffset(WriteBarrier barrier) {
+        this.barrier = barrier;
+    }
 
     /** Sets an offset that no running pass has committed. */
     void set(long offset) {
@@ -37,11 +47,17 @@ final class SettledOffset {
     long update(long committed, boolean isIdle, long nowNanos) {
         boolean isDoubtful = failedNanos.isPresent() && nowNanos - failedNanos.getAsLong() < COPY_NANOS;
         if (isIdle && nowNanos - candidateNanos >= (isDoubtful ? COPY_NANOS : PASS_NANOS)) {
-            settled = candidate;
+            if (isInLog == null) {
+                isInLog = barrier.place();
+            }
+            if (isInLog.getAsBoolean()) {
+                settled = candidate;
+            }
         }
         if (settled == candidate) {
             candidate = committed;
             candidateNanos = nowNanos;
+            isInLog = null;
         }
         return Math.min(settled, committed);
     }

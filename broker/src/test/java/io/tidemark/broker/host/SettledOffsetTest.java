@@ -7,7 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class SettledOffsetTest {
-    private final SettledOffset offset = new SettledOffset();
+    private long written;
+    private long inLog;
+    private final SettledOffset offset = new SettledOffset(() -> {
+        long barrier = written;
+        return () -> inLog >= barrier;
+    });
 
     @Test
     void anOffsetSettlesAPassLate() {
@@ -42,6 +47,18 @@ class SettledOffsetTest {
 
         assertThat(offset.update(20, true, COPY_NANOS)).isEqualTo(10);
         assertThat(offset.update(20, true, COPY_NANOS + PASS_NANOS)).isEqualTo(10);
+    }
+
+    @Test
+    void anOffsetWaitsUntilItsRetriesAreInTheLogButNotForLaterWrites() {
+        written = 5;
+        offset.update(10, true, 0);
+        assertThat(offset.update(10, true, 60 * PASS_NANOS)).isEqualTo(-1);
+
+        inLog = 5;
+        written = 9;
+        assertThat(offset.update(20, true, 61 * PASS_NANOS)).isEqualTo(10);
+        assertThat(offset.update(20, true, 62 * PASS_NANOS)).isEqualTo(10);
     }
 
     @Test

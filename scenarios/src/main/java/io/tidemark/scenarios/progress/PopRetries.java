@@ -1,13 +1,16 @@
 package io.tidemark.scenarios.progress;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.awaitility.Awaitility.await;
 
+import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.FailingPopConsumer;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,6 +69,17 @@ final class PopRetries implements Work {
     @Override
     public List<Long> copies(Broker master) throws IOException {
         return Traffic.copies(master, retryTopic, 1);
+    }
+
+    /** Sends one message at a time until retries arrive, so that more of them fall due during the next seconds. */
+    void keepBusy(Broker master) {
+        await(master + " writes retries")
+                .atMost(ClusterNode.PATIENCE)
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> {
+                    send(master, 1);
+                    return consumer.retried().size() >= FINISHED;
+                });
     }
 
     private void send(Broker master, int count) throws IOException {

@@ -61,7 +61,8 @@ public final class ProgressScenario implements Scenario {
                 new ProgressScenario(Failure.OUTAGE, Distribution.V5_5),
                 new ProgressScenario(Failure.LAGGING, Distribution.V5_5),
                 new ProgressScenario(Failure.RESTART, Distribution.V5_5),
-                new ProgressScenario(Failure.RESTART, Distribution.V4_9));
+                new ProgressScenario(Failure.RESTART, Distribution.V4_9),
+                new LostMajority());
     }
 
     @Override
@@ -179,10 +180,14 @@ public final class ProgressScenario implements Scenario {
     private void configure(Broker broker) {
         Workload.CHECKED.configure(broker);
         if (release != Distribution.V4_9) {
-            Workload.TIMER.configure(broker);
-            // The broker scans its whole wheel every second, and for each request for its status.
-            broker.addJvmOption("-XX:TieredStopAtLevel=4");
+            enableTimers(broker);
         }
+    }
+
+    static void enableTimers(Broker broker) {
+        Workload.TIMER.configure(broker);
+        // The broker scans its whole wheel every second, and for each request for its status.
+        broker.addJvmOption("-XX:TieredStopAtLevel=4");
     }
 
     private List<Work> prepare(Side side, List<Broker> members) throws Exception {
@@ -249,7 +254,7 @@ public final class ProgressScenario implements Scenario {
     }
 
     /** Returns the copies once all are there, or once the missing ones count as lost. */
-    private static List<Long> awaitCopies(Work work, Broker master, Set<Long> expected) throws IOException {
+    static List<Long> awaitCopies(Work work, Broker master, Set<Long> expected) throws IOException {
         try {
             return Awaitility.await()
                     .atMost(Work.WAIT.multipliedBy(3))
