@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.zip.CRC32;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -56,6 +57,9 @@ final class RocketMqLog implements MessageLog {
     /** Returns the size of the controller's set of electable members, which includes the master. Null without a controller. */
     private final ReflectiveAccess.@Nullable Call electableMembers;
 
+    /** Supplies the wall-clock time of the last heartbeat from a DLedger leader, or -1. Supplies null without DLedger. */
+    private final Supplier<@Nullable Object> leaderHeartbeat;
+
     private final int flushIntervalMillis;
     private final ReflectiveAccess.@Nullable Call wakeReplication;
     private final AtomicInteger slaves;
@@ -91,6 +95,10 @@ final class RocketMqLog implements MessageLog {
         slavePosition = replication == null
                 ? new AtomicLong()
                 : (AtomicLong) ReflectiveAccess.get(replication, "getPush2SlaveMaxOffset");
+        leaderHeartbeat = config.isEnableDLegerCommitLog()
+                ? ReflectiveAccess.optionalField(
+                        ReflectiveAccess.get(dledgerServer(), "getdLedgerLeaderElector"), "lastLeaderHeartBeatTime")
+                : () -> null;
     }
 
     /** Returns the store behind any store plug-ins. */
@@ -126,6 +134,12 @@ final class RocketMqLog implements MessageLog {
     /** DLedger's log ends at what a majority has, and an acting master writes no messages of its own. */
     private boolean isWrittenByOthers() {
         return config.isEnableDLegerCommitLog() || config.getBrokerRole() == BrokerRole.SLAVE;
+    }
+
+    @Override
+    public long leaderlessMillis() {
+        Long heardMillis = (Long) leaderHeartbeat.get();
+        return heardMillis == null || heardMillis < 0 ? 0 : Math.max(0, System.currentTimeMillis() - heardMillis);
     }
 
     @Override

@@ -40,6 +40,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     volatile long divergesAfter = Long.MAX_VALUE;
 
     volatile boolean growsInElections;
+    public volatile long leaderlessMillis;
     volatile boolean hasReplica;
     volatile boolean hasSuccessor;
     volatile int flushIntervalMillis;
@@ -311,6 +312,11 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     @Override
     public long writtenEnd() {
         return end;
+    }
+
+    @Override
+    public long leaderlessMillis() {
+        return leaderlessMillis;
     }
 
     @Override

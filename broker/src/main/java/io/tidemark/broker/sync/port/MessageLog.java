@@ -11,6 +11,11 @@ public interface MessageLog {
     /** Returns the log position after the last accepted message, which may still be in the memory of this process. */
     long writtenEnd();
 
+    /** Returns for how long a DLedger member has not heard from another member as its leader. Returns 0 if that is unknown. */
+    default long leaderlessMillis() {
+        return 0;
+    }
+
     /** Whether an election can move a slave's {@link #end}, as it does when it commits the last entries of a DLedger log. */
     default boolean growsInElections() {
         return false;

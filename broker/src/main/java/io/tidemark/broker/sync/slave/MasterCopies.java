@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class MasterCopies {
     /** How long before a copy a write still counts. */
     private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(Standby.RESTART_MILLIS_MIN);
+    /** A member that has had no leader for longer may itself be cut off from one. */
+    private static final long ELECTION_MILLIS_MAX = 30_000;
+
     /** How long a copy may stay unconfirmed while Tidemark is reachable, before the slave logs that. */
     private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -102,7 +105,7 @@ final class MasterCopies {
             store.mark.set(TableState.CHANGED_ON_SLAVE);
         }
         long now = environment.nanos();
-        boolean confirmed = (writtenNanos != null && now - writtenNanos < RECENT_NANOS) || hasRunningMark();
+        boolean confirmed = (writtenNanos != null && now - writtenNanos < silenceNanosMax()) || hasRunningMark();
         if (confirmed) {
             trust();
         } else {
@@ -113,9 +116,20 @@ final class MasterCopies {
 
     /** A mark counts milliseconds while the plug-in runs, and stops with it. That shows a live plug-in without Tidemark. */
     private boolean hasRunningMark() {
-        return markLead.isPresent()
-                && Math.abs(lead(store.mark.read().version.mark) - markLead.getAsLong())
-                        < TimeUnit.NANOSECONDS.toMillis(RECENT_NANOS);
+        if (!markLead.isPresent()) {
+            return false;
+        }
+        long behindNanos = TimeUnit.MILLISECONDS.toNanos(markLead.getAsLong() - lead(store.mark.read().version.mark));
+        return behindNanos > -RECENT_NANOS && behindNanos < silenceNanosMax();
+    }
+
+    /**
+     * A DLedger leader that has lost its majority stops writing, but followers still copy from it. No master without the plug-in can
+     * have run since then.
+     */
+    private long silenceNanosMax() {
+        return RECENT_NANOS
+                + TimeUnit.MILLISECONDS.toNanos(Math.min(store.log.leaderlessMillis(), ELECTION_MILLIS_MAX));
     }
 
     private long lead(long mark) {

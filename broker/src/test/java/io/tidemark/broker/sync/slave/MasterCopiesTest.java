@@ -68,6 +68,30 @@ class MasterCopiesTest extends RulesFixture {
         assertThat(isTrusted()).isEqualTo(trusted);
     }
 
+    @ParameterizedTest
+    @CsvSource({"11999, 10000, true", "12000, 10000, false", "31999, 60000, true", "32000, 60000, false"})
+    void aWriteBeforeTheLeaderWasLostConfirmsACopy(long millisBefore, long leaderlessMillis, boolean trusted) {
+        copies.polled(true, now());
+        pass(millisBefore);
+        broker.leaderlessMillis = leaderlessMillis;
+
+        copy("2:20");
+
+        assertThat(isTrusted()).isEqualTo(trusted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2:48000, false", "2:48001, true", "2:61999, true", "2:62000, false"})
+    void aMarkThatRanUntilTheLeaderWasLostConfirmsACopy(String version, boolean trusted) {
+        copies.marked(10_000, now());
+        pass(50_000);
+        broker.leaderlessMillis = 10_000;
+
+        copy(version);
+
+        assertThat(isTrusted()).isEqualTo(trusted);
+    }
+
     @Test
     void anUnconfirmedCopyWithdrawsTheTrustFromTheSavedTable() {
         long id = context.store.record.id();
