@@ -27,6 +27,8 @@ final class Partition implements Fault {
     Partition(Side side, Replication.Controller controller, List<Broker> members) throws IOException {
         this.remoting = side.stage().remoting();
         this.controller = controller;
+        // Until it learns of the election, the old master publishes offsets of messages that its successor lacks.
+        side.stage().allow("short-log");
         for (Broker member : members) {
             Link link = side.stage().own(new Link(controller.port()));
             member.set("controllerAddr", link.address());
