@@ -2,7 +2,6 @@ package io.tidemark.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,12 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +56,14 @@ class StartCacheTest {
                 """);
     }
 
+    /** A build that outlives its test can create files while the directory is being deleted. */
+    @AfterEach
+    void noBuildIsRunning() {
+        assertThat(ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream()))
+                .filteredOn(command -> command.contains(bin.toString()))
+                .isEmpty();
+    }
+
     private void pack(Path target, String name, String code) throws IOException {
         Path source =
                 Files.writeString(directory.resolve(Path.of(name + ".java").getFileName()), code);
@@ -74,13 +81,9 @@ class StartCacheTest {
         for (int version = 1; version <= 2; version++) {
             // A package's files have a fixed time, which may be older than the cache.
             Files.setLastModifiedTime(jar, FileTime.fromMillis(version * 1_000_000L));
-            int entries = version;
 
             assertThat(startsFromArchive()).isFalse();
-            await().atMost(Duration.ofMinutes(5))
-                    .ignoreExceptions()
-                    .until(() -> entries().size() == entries
-                            && entries().stream().allMatch(entry -> Files.exists(entry.resolve("classes.jsa"))));
+            assertThat(entries()).hasSize(version).allMatch(entry -> Files.exists(entry.resolve("classes.jsa")));
             assertThat(startsFromArchive()).isTrue();
         }
     }
@@ -180,9 +183,12 @@ class StartCacheTest {
         return Files.readString(directory.resolve("loaded")).contains("TidemarkMain source: shared objects file");
     }
 
+    /** The process ends only after a build in the background, which inherits descriptor 9 and so keeps the pipe open. */
     private Process run(String script, String argument) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(bin.resolve(script).toString(), argument).directory(directory.toFile());
+        String command = "set -o pipefail; \"$0\" \"$1\" 2>&1 9>&1 | cat";
+        ProcessBuilder builder = new ProcessBuilder(
+                        "bash", "-c", command, bin.resolve(script).toString(), argument)
+                .directory(directory.toFile());
         builder.environment().put("TIDEMARK_CACHE_DIR", cache.toString());
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Xlog:class+load:file=loaded::filecount=0");
         return builder.redirectErrorStream(true).start();
