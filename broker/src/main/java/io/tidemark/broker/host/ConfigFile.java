@@ -37,7 +37,16 @@ final class ConfigFile implements SavedFile {
         private boolean inString;
         private boolean escaped;
 
-        void add(byte next) {
+        void add(byte[] bytes, int length) {
+            for (int i = 0; i < length; i++) {
+                byte next = bytes[i];
+                if (next == '{' || next == '}' || next == '"' || next == '\\' || escaped) {
+                    add(next);
+                }
+            }
+        }
+
+        private void add(byte next) {
             int change = next == '{' ? 1 : next == '}' ? -1 : 0;
             open += change;
             openOutsideStrings += inString ? 0 : change;
@@ -139,9 +148,7 @@ final class ConfigFile implements SavedFile {
             byte[] bytes = new byte[BUFFER_BYTES];
             for (int n = 0; n >= 0; n = channel.read(ByteBuffer.wrap(bytes))) {
                 crc.update(bytes, 0, n);
-                for (int i = 0; i < n; i++) {
-                    braces.add(bytes[i]);
-                }
+                braces.add(bytes, n);
             }
             if (!braces.areClosed()) {
                 return MISSING;
