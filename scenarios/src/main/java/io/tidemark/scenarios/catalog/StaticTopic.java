@@ -83,6 +83,9 @@ final class StaticTopic {
     private void run() throws Exception {
         a.start();
         b.start();
+        // A broker that is not yet connected to the name server skips its first registration.
+        side.stage().nameServer().awaitMaster(a.name(), a);
+        side.stage().nameServer().awaitMaster(b.name(), b);
         // mqadmin asks every broker that the name server knows.
         side.meet();
         mqadmin.run("updateStaticTopic", "-t", side.topic(), "-qn", "1", "-b", a.name());
