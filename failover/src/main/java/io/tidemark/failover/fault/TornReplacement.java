@@ -128,9 +128,9 @@ final class TornReplacement implements Fault {
         throw new IllegalStateException("no complete replacement among " + calls);
     }
 
-    /** The snapshot's file gets a name of the publisher's own. */
+    /** A replacement starts by creating the temporary file. */
     private static boolean isFirst(String line) {
-        return SystemCallInjection.call(line).equals("link") && line.contains(".source.tmp\"");
+        return line.contains(".json.tmp\"") && line.contains("O_CREAT");
     }
 
     private long wholeIndex(Round round, Path file) {
@@ -152,7 +152,7 @@ final class TornReplacement implements Fault {
         Path directory = file.resolveSibling("");
         return Stream.concat(
                         Stream.of(file, directory),
-                        Stream.of(".bak", ".tmp", ".bak.tmp", ".source.tmp")
+                        Stream.of(".bak", ".tmp", ".bak.tmp")
                                 .map(suffix -> file.resolveSibling(file.getFileName() + suffix)))
                 .toList();
     }

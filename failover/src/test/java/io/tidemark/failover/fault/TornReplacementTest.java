@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class TornReplacementTest {
 
-    private static final String FIRST = "link(\"/n1/snapshot\", \"/n1/config/consumerOffset.json.source.tmp\") = 0";
+    private static final String FIRST = "openat(AT_FDCWD, \"/n1/consumerOffset.json.tmp\", O_WRONLY|O_CREAT) = 8";
 
     @Test
     void replacementSpansTwoFirstCallsAndIgnoresSignals() {
@@ -16,12 +16,13 @@ class TornReplacementTest {
                 "close(7) = 0",
                 FIRST,
                 "--- SIGSEGV {si_signo=SIGSEGV, si_code=SEGV_ACCERR, si_addr=0x7f0000000000} ---",
+                "openat(AT_FDCWD, \"/n1/consumerOffset.json.tmp\", O_WRONLY) = 8",
                 "fsync(8) = 0",
-                "rename(\"/n1/config/consumerOffset.json.tmp\", \"/n1/config/consumerOffset.json\") = 0",
+                "rename(\"/n1/consumerOffset.json.tmp\", \"/n1/consumerOffset.json\") = 0",
                 FIRST,
                 "fsync(9) = 0");
 
-        assertThat(TornReplacement.firstReplacement(lines)).containsExactly("link", "fsync", "rename");
+        assertThat(TornReplacement.firstReplacement(lines)).containsExactly("openat", "openat", "fsync", "rename");
     }
 
     @Test
