@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.clients;
 
+import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.traffic.Protocol;
 import java.util.List;
@@ -20,6 +21,9 @@ public final class ClientScenarios {
                         Protocol.LITE_PULL_TUNED,
                         OptionalInt.of(10)),
                 new NodeClientRestart(),
-                new StalledBehindProxy());
+                new StalledBehindProxy(),
+                new FailoverBehindProxy(),
+                new QuickUndo(Distribution.V5_5_1),
+                new QuickUndo(Distribution.V4_9));
     }
 }

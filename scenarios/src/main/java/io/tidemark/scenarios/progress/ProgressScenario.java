@@ -55,14 +55,18 @@ public final class ProgressScenario implements Scenario {
 
     /** Returns the scenarios in the order in which they run. */
     public static List<Scenario> all() {
-        return List.of(
+        List<Scenario> all = new ArrayList<>(List.of(
                 new ProgressScenario(Failure.CONTROLLER, Distribution.V5_5),
                 new ProgressScenario(Failure.CONTROLLER, Distribution.V5_3),
                 new ProgressScenario(Failure.OUTAGE, Distribution.V5_5),
                 new ProgressScenario(Failure.LAGGING, Distribution.V5_5),
                 new ProgressScenario(Failure.RESTART, Distribution.V5_5),
                 new ProgressScenario(Failure.RESTART, Distribution.V4_9),
-                new LostMajority());
+                new LostMajority(),
+                new FullDisk(),
+                new SitePowerCut()));
+        all.addAll(Uncopied.all());
+        return all;
     }
 
     @Override
@@ -184,7 +188,8 @@ public final class ProgressScenario implements Scenario {
         }
     }
 
-    static void enableTimers(Broker broker) {
+    /** Turns on the timer wheel, which POP needs too. */
+    public static void enableTimers(Broker broker) {
         Workload.TIMER.configure(broker);
         // The broker scans its whole wheel every second, and for each request for its status.
         broker.addJvmOption("-XX:TieredStopAtLevel=4");
@@ -221,7 +226,7 @@ public final class ProgressScenario implements Scenario {
         return earlier;
     }
 
-    private static void letPublish(Side side, Broker master) throws IOException {
+    static void letPublish(Side side, Broker master) throws IOException {
         if (side.hasPlugin()) {
             Tidemark tidemark = side.stage().tidemark();
             long due = mark(tidemark, master) + PUBLISH_MILLIS;

@@ -66,6 +66,12 @@ public final class BrokerAdmin {
                         false));
     }
 
+    public boolean hasTopic(String topic) throws IOException {
+        return remoting.callForJson(address, RequestCode.GET_ALL_TOPIC_CONFIG, Map.of())
+                .path("topicConfigTable")
+                .has(topic);
+    }
+
     public void deleteTopic(String topic) throws IOException {
         remoting.call(address, RequestCode.DELETE_TOPIC_IN_BROKER, Map.of("topic", topic));
     }
@@ -197,6 +203,22 @@ public final class BrokerAdmin {
         if (response.getCode() != ResponseCode.SUCCESS) {
             throw new IOException("a send to " + address + " failed: " + response);
         }
+    }
+
+    /** Returns a message that a push consumer has failed, for a retry through a delay level, or with -1 as a dead letter. */
+    public void sendBack(MessageExt message, String group, int delayLevel) throws IOException {
+        remoting.call(
+                address,
+                RequestCode.CONSUMER_SEND_MSG_BACK,
+                Map.of(
+                        "offset",
+                        message.getCommitLogOffset(),
+                        "group",
+                        group,
+                        "delayLevel",
+                        delayLevel,
+                        "maxReconsumeTimes",
+                        16));
     }
 
     /** Returns, for each queue, the offset after its last message. */

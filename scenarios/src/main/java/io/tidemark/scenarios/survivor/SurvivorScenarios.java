@@ -38,6 +38,8 @@ public final class SurvivorScenarios {
                         Distribution.V5_1,
                         Variant.OBSERVER),
                 new WholeLog(Distribution.V4_9),
-                new WholeLog(Distribution.V5_5));
+                new WholeLog(Distribution.V5_5),
+                new PlannedElection("full"),
+                new PlannedElection("observe"));
     }
 }

@@ -35,7 +35,10 @@ record WholeLog(Distribution release) implements Scenario {
     @Override
     public void run(Stage stage) throws Exception {
         stage.start(1);
-        Sides<Map<String, Tally>> groups = stage.sideBySide(side -> run(new Trial(side)));
+        requireAsStock(stage, stage.sideBySide(side -> run(new Trial(side))));
+    }
+
+    static void requireAsStock(Stage stage, Sides<Map<String, Tally>> groups) {
         groups.stock()
                 .forEach((group, stock) -> stage.report()
                         .require(
@@ -96,13 +99,15 @@ record WholeLog(Distribution release) implements Scenario {
         slave.awaitLogOf(master);
         slave.awaitDispatched();
         trial.check("a consumer that has read from the slave continues on the master", () -> moveToMaster(side, pair));
-        trial.check(
-                "nothing is counted",
-                () -> Report.requireEqual(
-                        "tidemarkSkipsAvoided",
-                        master.admin().runtimeInfo().getOrDefault("tidemarkSkipsAvoided", "absent"),
-                        "0"));
+        trial.check("nothing is counted", () -> requireNoneSaved(master));
         return tallies;
+    }
+
+    static void requireNoneSaved(Broker master) throws IOException {
+        Report.requireEqual(
+                "tidemarkSkipsAvoided",
+                master.admin().runtimeInfo().getOrDefault("tidemarkSkipsAvoided", "absent"),
+                "0");
     }
 
     /** Sends the pulls of a consumer whose route lacked the master for a while. */

@@ -54,6 +54,7 @@ public final class GrpcConsumerMain {
                 && message.getTag()
                         .filter(ConsumerArguments.WITHHOLD_TAG::equals)
                         .isPresent();
+        withheld |= message.getProperties().containsKey(Workload.FAIL_ONCE) && message.getDeliveryAttempt() == 1;
         long id = Long.parseLong(US_ASCII.decode(message.getBody()).toString());
         arguments.journal().record(id, !withheld);
         if (!withheld) {

@@ -99,7 +99,8 @@ public record Traffic(String topic, String group, Producer producer, Consumer co
         return Tally.of(accepted, consumer.journal().consumed());
     }
 
-    static long idOf(MessageExt message) {
+    /** Returns the number in a message's body. */
+    public static long idOf(MessageExt message) {
         return Long.parseLong(new String(message.getBody(), US_ASCII));
     }
 

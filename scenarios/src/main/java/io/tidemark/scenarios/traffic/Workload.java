@@ -28,8 +28,8 @@ public enum Workload {
     /** Transactional messages that the producer commits only when the broker checks them. */
     CHECKED;
 
-    /** The property of a message that the push consumer fails once. */
-    static final String FAIL_ONCE = "failOnce";
+    /** The property of a message that the push consumer and the gRPC consumer fail once. */
+    public static final String FAIL_ONCE = "failOnce";
 
     private static final String TIMER_TOPIC = "rmq_sys_wheel_timer";
 

@@ -1,0 +1,65 @@
+package io.tidemark.scenarios.survivor;
+
+import io.tidemark.scenarios.replicated.Replication;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.safety.ElectedPair;
+import io.tidemark.scenarios.safety.Trial;
+import io.tidemark.scenarios.survivor.GroupConsumer.Kind;
+import io.tidemark.scenarios.traffic.Tally;
+import java.io.IOException;
+import java.util.Map;
+
+/**
+ * An operator elects the slave while consumers wait in long polls. The old master replicates new messages before those polls end.
+ *
+ * @param oldMode the old master's {@code tidemarkMode}. An observer serves the polls, as a stock broker and an older jar do
+ */
+record PlannedElection(String oldMode) implements Scenario {
+    @Override
+    public String name() {
+        return "survivor-planned-" + oldMode;
+    }
+
+    @Override
+    public String description() {
+        return "waiting consumers are not sent back after an election that deposes a master in the mode " + oldMode;
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        Replication.Controller controller = Replication.Controller.withDefaultIntervals(Distribution.V5_5_1);
+        stage.start(1, controller.release(), controller.nameServerSettings());
+        WholeLog.requireAsStock(stage, stage.sideBySide(side -> run(new Trial(side), controller)));
+    }
+
+    private Map<String, Tally> run(Trial trial, Replication.Controller controller) throws Exception {
+        ElectedPair pair = new ElectedPair(trial, controller);
+        pair.first().set("tidemarkMode", oldMode);
+        pair.begin(0);
+        Groups groups = new Groups(trial.side(), controller.release());
+        groups.start("push", Kind.PUSH);
+        groups.start("orderly", Kind.ORDERLY);
+        groups.start("lite-pull", Kind.LITE_PULL);
+        sendAndAwait(trial, groups, pair.master());
+        // This one starts new polls.
+        sendAndAwait(trial, groups, pair.master());
+
+        Broker master = pair.elect();
+        trial.group().send(master, 3);
+        pair.rejoin();
+        sendAndAwait(trial, groups, master);
+        sendAndAwait(trial, groups, master);
+        trial.check("no consumer is sent back", () -> WholeLog.requireNoneSaved(master));
+        return groups.tallies(groups.stored(master));
+    }
+
+    private static void sendAndAwait(Trial trial, Groups groups, Broker master) throws IOException {
+        trial.group().send(master, 1);
+        for (GroupConsumer consumer : groups.all()) {
+            groups.awaitEnd(consumer, master);
+        }
+    }
+}
