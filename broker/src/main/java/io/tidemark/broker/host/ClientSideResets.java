@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Resets without {@code useServerSideResetOffset}, as in RocketMQ 4.9: the broker sends request 220 to the group's consumers,
  * which drop the queues and query their offsets again. They can commit old offsets until then, so the new offset is put back
  * before that query.
+ *
+ * <p>A Java client sleeps for 10 s per request, on a thread that also completes its own requests. More requests make those time out, and
+ * it reconnects. So it is known by its id, and gets no second request for a queue before its query, which returns the latest offset.
  */
 final class ClientSideResets implements ConsumerResets {
     private static final int RESET_CONSUMER_CLIENT_OFFSET = 220;
@@ -34,6 +37,9 @@ final class ClientSideResets implements ConsumerResets {
      * consumers never query.
      */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(40);
+
+    /** The same for a reset that only the query delivers. The client may first pause for the group's other topics. */
+    private static final long UNSENT_TIMEOUT_NANOS = 3 * TIMEOUT_NANOS;
 
     /** Within that pause, and after the client has dropped its queue. */
     private static final long WAKE_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -49,18 +55,25 @@ final class ClientSideResets implements ConsumerResets {
     /** The pending resets, by row name and queue id. */
     private final Map<List<Object>, Pending> pending = new ConcurrentHashMap<>();
 
+    /** The last reset that was sent for each position, until its query. It outlasts {@link #cancel}, which no client learns of. */
+    private final Map<List<Object>, Pending> unqueried = new ConcurrentHashMap<>();
+
     private static final class Pending {
         final long offset;
-        final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
+        volatile long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
 
-        /** The consumers that have been sent this reset. */
-        final Set<Channel> notified = ConcurrentHashMap.newKeySet();
+        /** The ids of the consumers that need not be sent this reset any more. */
+        final Set<String> notified = ConcurrentHashMap.newKeySet();
 
         /** When to end the long polls of the consumers that were notified last; null if that is done. */
         volatile @Nullable Long wakeNanos;
 
         Pending(long offset) {
             this.offset = offset;
+        }
+
+        boolean isExpired() {
+            return System.nanoTime() - deadlineNanos >= 0;
         }
     }
 
@@ -76,7 +89,7 @@ final class ClientSideResets implements ConsumerResets {
 
     @Override
     public void redirect(String row, Map<Integer, Long> offsets) {
-        offsets.forEach((queueId, offset) -> pending.put(ConsumerResets.key(row, queueId), new Pending(offset)));
+        offsets.forEach((queueId, offset) -> pending.put(ConsumerResets.key(row, queueId), next(row, queueId, offset)));
         if (assignForPop != null) {
             offsets.forEach((queueId, offset) ->
                     assignForPop.invoke(RowNames.topic(row), RowNames.group(row), queueId, offset));
@@ -84,20 +97,36 @@ final class ClientSideResets implements ConsumerResets {
         notifyConsumers(row);
     }
 
+    private Pending next(String row, int queueId, long offset) {
+        Pending reset = new Pending(offset);
+        Pending earlier = unqueried.get(ConsumerResets.key(row, queueId));
+        if (earlier != null && !earlier.isExpired()) {
+            for (ClientChannelInfo client : consumers(row).values()) {
+                if (client.getLanguage() == LanguageCode.JAVA && earlier.notified.contains(client.getClientId())) {
+                    reset.notified.add(client.getClientId());
+                    reset.wakeNanos = earlier.wakeNanos;
+                    reset.deadlineNanos = System.nanoTime() + UNSENT_TIMEOUT_NANOS;
+                }
+            }
+        }
+        return reset;
+    }
+
     /** Also notifies the consumers that have connected since the reset, as they do after a restart of the broker. */
     @Override
     public boolean isPending(String row, int queueId) {
         Pending reset = pending.get(ConsumerResets.key(row, queueId));
-        if (reset == null || System.nanoTime() - reset.deadlineNanos >= 0) {
+        if (reset == null || reset.isExpired()) {
             if (reset != null && !reset.notified.isEmpty()) {
                 logger.warn(
                         "no consumer queried " + row + " queueId=" + queueId + " after its reset; if the group does not"
                                 + " use POP, stop its consumers and reset it again");
             }
+            unqueried.computeIfPresent(ConsumerResets.key(row, queueId), (key, sent) -> sent.isExpired() ? null : sent);
             cancel(row, queueId);
             return false;
         }
-        if (!reset.notified.containsAll(consumers(row).keySet())) {
+        if (consumers(row).values().stream().anyMatch(client -> !reset.notified.contains(client.getClientId()))) {
             notifyConsumers(row);
         }
         endLongPollsIfDue(row, queueId, reset);
@@ -135,6 +164,7 @@ final class ClientSideResets implements ConsumerResets {
 
     @Override
     public void beforeQuery(String row, int queueId) {
+        unqueried.remove(ConsumerResets.key(row, queueId));
         pending.computeIfPresent(ConsumerResets.key(row, queueId), (position, reset) -> {
             controller
                     .getConsumerOffsetManager()
@@ -156,7 +186,8 @@ final class ClientSideResets implements ConsumerResets {
             Map<Integer, Long> offsets = new TreeMap<>();
             for (int queueId : queueIds) {
                 Pending reset = pending.get(ConsumerResets.key(row, queueId));
-                if (reset != null && reset.notified.add(channel)) {
+                if (reset != null && channel.isActive() && reset.notified.add(client.getClientId())) {
+                    unqueried.put(ConsumerResets.key(row, queueId), reset);
                     offsets.put(queueId, reset.offset);
                     reset.wakeNanos = System.nanoTime() + WAKE_NANOS;
                 }
