@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.store.MessageStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +26,9 @@ final class PopRetries implements OwnService {
 
     private final SettledOffset settled;
 
-    private final MessageStore store;
-    private long failedWrites;
-
-    private PopRetries(
-            HeldReviveService service, MessageStore store, String topic, int queueId, RocketMqBroker broker) {
+    private PopRetries(HeldReviveService service, String topic, int queueId, RocketMqBroker broker) {
         this.name = "pop" + Integer.toString(queueId, Character.MAX_RADIX);
         this.service = service;
-        this.store = store;
         this.settled = new SettledOffset(broker.log().writeBarrier());
         this.offset = new SystemOffset(broker.offsets(), broker.log(), topic, "CID_RMQ_SYS_REVIVE_GROUP", queueId);
         this.hasLocalRecords = broker::hasLocalPopRecords;
@@ -51,7 +45,7 @@ final class PopRetries implements OwnService {
             HeldReviveService service = new HeldReviveService(controller, topic, queueId);
             service.setShouldRunPopRevive((Boolean) ReflectiveAccess.field(threads[queueId], "shouldRunPopRevive"));
             threads[queueId] = service;
-            queues.add(new PopRetries(service, controller.getMessageStore(), topic, queueId, broker));
+            queues.add(new PopRetries(service, topic, queueId, broker));
         }
         return queues;
     }
@@ -66,22 +60,10 @@ final class PopRetries implements OwnService {
         long committed = offset.get();
         Map<?, ?> retries = (Map<?, ?>) inFlight.get();
         boolean isIdle = retries == null || retries.isEmpty();
-        if (pollFailedWrites()) {
-            settled.writeFailed(System.nanoTime());
-        }
         if (isIdle && !service.isReleased()) {
             settled.set(committed);
         }
         return cursor(settled.update(committed, isIdle, System.nanoTime()) + 1);
-    }
-
-    /** Whether the store has rejected a message since the last call. A busy or unwritable store does not count its rejections. */
-    private boolean pollFailedWrites() {
-        long before = failedWrites;
-        failedWrites = store.getStoreStatsService().getPutMessageFailedTimes().sum();
-        return failedWrites != before
-                || store.isOSPageCacheBusy()
-                || !store.getRunningFlags().isWriteable();
     }
 
     @Override
@@ -110,8 +92,6 @@ final class PopRetries implements OwnService {
 
     @Override
     public synchronized void release() {
-        // The failed writes of an earlier term do not count.
-        boolean unused = pollFailedWrites();
         settled.set(offset.get());
         service.release();
     }

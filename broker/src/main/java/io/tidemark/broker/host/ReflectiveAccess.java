@@ -98,6 +98,19 @@ final class ReflectiveAccess {
         return Objects.requireNonNull(read(field, target), field.getName());
     }
 
+    /** Replaces the value of a field, which may be final. */
+    static void set(Object target, String name, Object value) {
+        Field field = findField(target, name);
+        if (field == null) {
+            throw missing(target, name);
+        }
+        try {
+            field.set(target, value);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("cannot replace " + field, e);
+        }
+    }
+
     /** Returns a reader of a field. It returns null if this version of RocketMQ lacks the field. */
     static Supplier<@Nullable Object> optionalField(Object target, String name) {
         Field field = findField(target, name);

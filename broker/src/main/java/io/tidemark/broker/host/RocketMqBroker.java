@@ -29,6 +29,7 @@ final class RocketMqBroker implements Broker {
     private final StoreFiles files;
     private final RocketMqDelayLevels delayLevels;
     private final List<OwnService> ownServices = new ArrayList<>();
+    private final FailedWrites failedWrites;
     private final boolean controllerMode;
     private final boolean slaveMayAct;
     private final ReflectiveAccess.@Nullable Call isIsolated;
@@ -81,6 +82,7 @@ final class RocketMqBroker implements Broker {
         Object member = log.dledgerState();
         this.dledger = member == null ? null : dledgerRole(member);
         this.endAtStart = dledger == null ? log.end() : -1;
+        this.failedWrites = new FailedWrites(controller, log.store());
         ownServices.add(new TransactionChecks(offsets, log));
         if (ReflectiveAccess.optionalField(controller, "ackMessageProcessor").get() != null) {
             ownServices.addAll(PopRetries.install(controller, this));
@@ -103,6 +105,7 @@ final class RocketMqBroker implements Broker {
     @Override
     public Role role() {
         Role role = readRole();
+        failedWrites.follow(role);
         if (popCommitter != null) {
             popCommitter.follow(role);
         }
@@ -217,6 +220,11 @@ final class RocketMqBroker implements Broker {
     @Override
     public List<OwnService> ownServices() {
         return ownServices;
+    }
+
+    @Override
+    public boolean hasFailedWrites() {
+        return failedWrites.hasFailed();
     }
 
     @Override

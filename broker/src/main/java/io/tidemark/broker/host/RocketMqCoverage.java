@@ -91,6 +91,9 @@ final class RocketMqCoverage implements Coverage {
             addLateCommits(found);
             addBroadcasting(found);
             addLightQueues(found);
+            if (broker.hasFailedWrites()) {
+                found.add(Gap.FAILED_WRITES.found());
+            }
         } else {
             paces.clear();
         }

@@ -1,6 +1,5 @@
 package io.tidemark.broker.host;
 
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class SettledOffset {
     static final long PASS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** By then, RocketMQ itself has saved an offset and copied it to the slaves. */
-    static final long COPY_NANOS = TimeUnit.SECONDS.toNanos(15);
-
     private final WriteBarrier barrier;
     private long settled = -1;
     private long candidate = -1;
     private long candidateNanos;
-    private OptionalLong failedNanos = OptionalLong.empty();
 
     /** Whether the log has the candidate's retries. Null until they have been written. */
     private @Nullable BooleanSupplier isInLog;
@@ -32,21 +27,11 @@ final class SettledOffset {
     void set(long offset) {
         settled = offset;
         candidate = offset;
-        failedNanos = OptionalLong.empty();
-    }
-
-    /**
-     * Reports that the store has rejected a message. The broker also passes a retry that it could not write, and only a successor with an
-     * older offset makes up for that. So offsets settle no sooner than they reach a stock successor.
-     */
-    void writeFailed(long nowNanos) {
-        failedNanos = OptionalLong.of(nowNanos);
     }
 
     /** @param isIdle whether no retry was in flight after {@code committed} was read */
     long update(long committed, boolean isIdle, long nowNanos) {
-        boolean isDoubtful = failedNanos.isPresent() && nowNanos - failedNanos.getAsLong() < COPY_NANOS;
-        if (isIdle && nowNanos - candidateNanos >= (isDoubtful ? COPY_NANOS : PASS_NANOS)) {
+        if (isIdle && nowNanos - candidateNanos >= PASS_NANOS) {
             if (isInLog == null) {
                 isInLog = barrier.place();
             }

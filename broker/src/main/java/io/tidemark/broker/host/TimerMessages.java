@@ -2,7 +2,6 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.OwnService;
-import java.lang.reflect.Field;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Supplier;
@@ -45,13 +44,7 @@ final class TimerMessages implements OwnService {
     /** Replaces the queue of a {@code TimerMessageStore} that has not started. */
     static OwnService install(Object timers, MessageStore store) {
         TimerMessages service = new TimerMessages((TimerMessageStore) timers, store);
-        try {
-            Field queue = TimerMessageStore.class.getDeclaredField(QUEUE_FIELD);
-            queue.setAccessible(true);
-            queue.set(timers, service.deliveries);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot replace the queue of due timer messages", e);
-        }
+        ReflectiveAccess.set(timers, QUEUE_FIELD, service.deliveries);
         return service;
     }
 

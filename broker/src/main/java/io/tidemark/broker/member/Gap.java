@@ -41,6 +41,9 @@ public enum Gap {
     DELAY_OFFSETS(
             "Before RocketMQ 4.9.4, and above delay level 40, delayed messages and retries can repeat as on stock.",
             "Use RocketMQ 4.9.4 or newer, with at most 40 delay levels."),
+    FAILED_WRITES(
+            "The master has failed to write to its log. Since then, delayed and timer messages, retries and transactions can repeat as on stock.",
+            "Check the disk and the replicas, and then restart the broker or elect another master."),
     MISSPELT_SETTING("The plug-in ignores a misspelt setting.", "Correct or remove it, and restart the broker."),
     ONE_SERVER(
             "tidemarkServers leads to only one of Tidemark's nodes. While that node is down, no failover is protected.",

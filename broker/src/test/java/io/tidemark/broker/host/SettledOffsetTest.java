@@ -1,6 +1,5 @@
 package io.tidemark.broker.host;
 
-import static io.tidemark.broker.host.SettledOffset.COPY_NANOS;
 import static io.tidemark.broker.host.SettledOffset.PASS_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,25 +27,6 @@ class SettledOffsetTest {
 
         assertThat(offset.update(10, false, 60 * PASS_NANOS)).isEqualTo(-1);
         assertThat(offset.update(10, true, 61 * PASS_NANOS)).isEqualTo(10);
-    }
-
-    @Test
-    void anOffsetThatMayHavePassedAFailedRetryWaitsForTheBrokersOwnCopy() {
-        offset.update(10, true, 0);
-        offset.writeFailed(0);
-
-        assertThat(offset.update(20, true, COPY_NANOS - 1)).isEqualTo(-1);
-        assertThat(offset.update(20, true, COPY_NANOS)).isEqualTo(10);
-        assertThat(offset.update(20, true, COPY_NANOS + PASS_NANOS)).isEqualTo(20);
-    }
-
-    @Test
-    void offsetsStillSettleWhileWritesKeepFailing() {
-        offset.update(10, true, 0);
-        offset.writeFailed(COPY_NANOS);
-
-        assertThat(offset.update(20, true, COPY_NANOS)).isEqualTo(10);
-        assertThat(offset.update(20, true, COPY_NANOS + PASS_NANOS)).isEqualTo(10);
     }
 
     @Test

@@ -50,6 +50,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     volatile long replicatedEnd;
     volatile String cluster = "east";
     volatile boolean hasLocalPopRecords;
+    volatile boolean hasFailedWrites;
     volatile String record = "";
     volatile long fileDigest = MISSING;
     volatile boolean saves;
@@ -166,6 +167,11 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     @Override
     public boolean isReplica() {
         return true;
+    }
+
+    @Override
+    public boolean hasFailedWrites() {
+        return hasFailedWrites;
     }
 
     @Override

@@ -96,4 +96,20 @@ class MasterCursorsTest extends TermFixture {
         assertThat(master.term.status.token).isPositive();
         assertThat(((MasterTerm) master.term).taken().cursors.byName).isEmpty();
     }
+
+    @Test
+    void noCursorIsPublishedAfterAFailedWrite() throws IOException {
+        FakeBroker broker = crashed();
+        Service service = new Service(broker, STORED);
+        Running master = start(broker).run(1);
+
+        broker.hasFailedWrites = true;
+        service.cursor = new Cursor(60, 45);
+        master.run(5);
+        assertThat(tidemark.notices).isEmpty();
+        master.run(120);
+
+        assertThat(published()).containsEntry("half", STORED);
+        assertThat(tidemark.notices).containsExactly("failed-writes");
+    }
 }

@@ -25,6 +25,9 @@ final class MasterProgress {
     /** How long to wait for the broker to start delivering, which it does at about the time that it becomes master. */
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** A master that is deposed or stopped fails writes too, but its term ends sooner. */
+    private static final long FAILURE_NOTICE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final OwnStore store;
     private final HeldDelivery delivery;
     private final Notices notices;
@@ -43,6 +46,10 @@ final class MasterProgress {
     /** Each waits for the offsets that the broker has loaded, and gets null if the broker does not deliver. */
     private final List<Consumer<@Nullable DelayOffsets>> onLoaded = new ArrayList<>();
 
+    /** The last progress that is known to have passed no failed write, and when it was read. */
+    private OwnProgress written = OwnProgress.NONE;
+
+    private long writtenNanos;
     private boolean late;
     private boolean hasDeclined;
 
@@ -55,6 +62,7 @@ final class MasterProgress {
         this.cursors = new MasterCursors(store.broker, delivery.services, notices, role);
         this.isFirst = delivery.begun() == null;
         this.startedNanos = environment.nanos();
+        this.writtenNanos = startedNanos;
     }
 
     /** Takes what the evidence of an earlier state proves. */
@@ -128,7 +136,15 @@ final class MasterProgress {
     }
 
     OwnProgress toPublish() {
-        return new OwnProgress(delaysToPublish(), cursors.toPublish());
+        OwnProgress reached = new OwnProgress(delaysToPublish(), cursors.toPublish());
+        // A write fails before the progress passes its message, so this check comes second.
+        if (role.isActing() || !store.broker.hasFailedWrites()) {
+            written = reached;
+            writtenNanos = environment.nanos();
+        } else if (environment.nanos() - writtenNanos >= FAILURE_NOTICE_NANOS) {
+            notices.raise(Notice.FAILED_WRITES, "address=" + store.broker.address());
+        }
+        return written;
     }
 
     /** An acting master delivers to other brokers, whose logs no checkpoint covers, so it only passes on what it took. */

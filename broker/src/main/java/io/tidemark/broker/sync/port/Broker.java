@@ -30,6 +30,11 @@ public interface Broker {
      */
     long takeLogEnd();
 
+    /** Whether the broker's own progress may have passed a message that it could not write, since it last became master. */
+    default boolean hasFailedWrites() {
+        return false;
+    }
+
     /** Whether this broker can come to serve a log that another broker wrote. */
     boolean isReplica();
 

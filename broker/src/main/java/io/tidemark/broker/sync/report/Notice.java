@@ -35,6 +35,9 @@ public enum Notice {
             "the broker does not use Tidemark, because tidemarkMode=observe would overwrite positions that come from an"
                     + " import or the consumer plug-in. Set tidemarkMode=full, which keeps the positions that the broker lacks, or"
                     + " remove them with: tidemark offsets delete"),
+    FAILED_WRITES(
+            "the broker could not write to its log, so RocketMQ may have dropped timer messages or retries. Their progress is only as"
+                    + " safe as on stock from now on. Check the disk and the replicas, and then restart the broker or elect another master"),
     STALLED_SLAVE("a connected slave does not keep up, so offsets are sent once the log is on this broker's disk, and a"
             + " failover to that slave will use older offsets. Check the slave and its network"),
     LATE_LOAD(
