@@ -3,6 +3,7 @@ package io.tidemark.broker.host;
 import io.tidemark.broker.member.Replication;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.port.Catalog;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.OwnService;
@@ -30,6 +31,7 @@ final class RocketMqBroker implements Broker {
     private final RocketMqDelayLevels delayLevels;
     private final List<OwnService> ownServices = new ArrayList<>();
     private final FailedWrites failedWrites;
+    private final RocketMqCatalog catalog;
     private final boolean controllerMode;
     private final boolean slaveMayAct;
     private final ReflectiveAccess.@Nullable Call isIsolated;
@@ -83,6 +85,7 @@ final class RocketMqBroker implements Broker {
         this.dledger = member == null ? null : dledgerRole(member);
         this.endAtStart = dledger == null ? log.end() : -1;
         this.failedWrites = new FailedWrites(controller, log.store());
+        this.catalog = new RocketMqCatalog(controller, offsets, log);
         ownServices.add(new TransactionChecks(offsets, log));
         if (ReflectiveAccess.optionalField(controller, "ackMessageProcessor").get() != null) {
             ownServices.addAll(PopRetries.install(controller, this));
@@ -106,6 +109,7 @@ final class RocketMqBroker implements Broker {
     public Role role() {
         Role role = readRole();
         failedWrites.follow(role);
+        catalog.follow(role);
         if (popCommitter != null) {
             popCommitter.follow(role);
         }
@@ -205,6 +209,11 @@ final class RocketMqBroker implements Broker {
     @Override
     public String cluster() {
         return controller.getBrokerConfig().getBrokerClusterName().trim();
+    }
+
+    @Override
+    public Catalog catalog() {
+        return catalog;
     }
 
     @Override

@@ -32,6 +32,7 @@ public abstract class RulesFixture extends TermFixture {
                 versions,
                 OwnProgress.NONE,
                 new Stamps(bucket -> stamp),
+                0,
                 0);
     }
 
@@ -83,7 +84,7 @@ public abstract class RulesFixture extends TermFixture {
 
     public Evidence evidence(Claim claim, String table) {
         TableState own = table(table);
-        return new Evidence(broker, context.store.record, claim, own, own.merged, broker.end, broker.mode);
+        return new Evidence(broker, context.store.record, claim, own, own.merged, broker.end, broker.mode, List.of());
     }
 
     public static Row row(String name, long offset, boolean held) {

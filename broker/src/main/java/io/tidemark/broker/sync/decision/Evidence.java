@@ -13,8 +13,11 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +71,9 @@ public final class Evidence {
     /** The facts of a row whose stamp differs from Tidemark's. */
     public final Facts facts;
 
+    /** The rows whose progress depends on a topic, group or consume mode that the broker lacks. */
+    public final Set<String> uncopied;
+
     private final Relation relation;
     private final MessageLog messages;
     private final String cluster;
@@ -75,9 +81,17 @@ public final class Evidence {
     /**
      * @param own the table's row when the broker got its role
      * @param logEnd the end of the log at that time
+     * @param rows those whose offsets a master may take
      */
     public Evidence(
-            Broker broker, StoreRecord store, Claim claim, TableState own, boolean merged, long logEnd, Mode mode) {
+            Broker broker,
+            StoreRecord store,
+            Claim claim,
+            TableState own,
+            boolean merged,
+            long logEnd,
+            Mode mode,
+            Collection<Row> rows) {
         this.claim = claim;
         this.own = own;
         this.messages = broker.log();
@@ -88,6 +102,8 @@ public final class Evidence {
         lineage = relation.lineage;
         log = relation.log;
         provenPosition = relation.provenPosition;
+        boolean isSuccessor = log != Log.UNCLAIMED && lineage.store != store.id();
+        uncopied = isSuccessor ? broker.catalog().uncopied(rows, lineage.popModes) : Collections.emptySet();
         boolean trusted = own.store == store.id() && !store.isOlderThan(lineage);
         table = !trusted ? Table.REPLACED : relation.lacksPopRecords ? Table.LACKS_POP_RECORDS : relation.order;
         boolean isNew =
@@ -180,7 +196,7 @@ public final class Evidence {
      * @param dependency a log position that the offset may depend on although the lineage does not say so, or 0
      */
     public @Nullable Long provenOffset(String row, int queueId, long stored, long dependency) {
-        if (log == Log.OTHER) {
+        if (log == Log.OTHER || uncopied.contains(row)) {
             return null;
         }
         String topic = RowNames.topic(row);
@@ -238,6 +254,9 @@ public final class Evidence {
     public Notice objection() {
         if (log != Log.SAME) {
             return log == Log.SHORT ? Notice.SHORT_LOG : Notice.OTHER_LOG;
+        }
+        if (isTrusted() && !uncopied.isEmpty()) {
+            return Notice.UNCOPIED;
         }
         return !isTrusted()
                 ? Notice.REPLACED_FILE

@@ -13,6 +13,7 @@ import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Row;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,8 @@ public final class Rehearsal {
         } else if (!evidence.isComplete() || !evidence.isTrusted()) {
             // A new slave has no log to compare yet.
             add(evidence.log == Evidence.Log.OTHER && log.end() == 0 ? Risk.LAGGING : Risk.of(evidence));
+        } else if (!evidence.uncopied.isEmpty()) {
+            add(Risk.UNCOPIED, Collections.min(evidence.uncopied));
         }
     }
 
@@ -85,7 +88,7 @@ public final class Rehearsal {
                                 == Difference.DOUBT;
                 long repeats = Repeats.between(log, row.key(), row.queueId(i), own, row.offset(i));
                 countWithout(row, repeats);
-                if (!isStorable) {
+                if (!isStorable || evidence.uncopied.contains(row.key())) {
                     repeatsWith += repeats;
                 } else if (isDeclined && (own != null || repeats > 0)) {
                     repeatsWith += repeats;

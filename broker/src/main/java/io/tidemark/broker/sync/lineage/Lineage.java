@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 public final class Lineage {
     /** Proves nothing. Stands for text that this plug-in cannot read. */
     public static final Lineage EMPTY = new Lineage(
-            "", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), OwnProgress.NONE, Stamps.NONE, 0);
+            "", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), OwnProgress.NONE, Stamps.NONE, 0, 0);
 
     private static final int LENGTH_MAX = 1_024;
     private static final int VERSIONS_MAX = 6;
@@ -31,7 +31,7 @@ public final class Lineage {
     private static final Pattern TEXT = Pattern.compile("1 cluster=(\\S*) store=(" + NUMBER + "):(" + NUMBER
             + ") seen=(" + NUMBER + ") pop=([01]) log=" + PAIRS + " table=" + PAIRS + "(?: delay=((?:[0-9a-z]{1,4}:"
             + NUMBER + ",)*+))?" + "(?: stamps=((?:[0-9a-v]:" + NUMBER + ",){0,32}))?(?: deleted=(" + NUMBER
-            + "))?(?: own=((?:[0-9a-z]{1,8}:" + NUMBER + ":" + NUMBER + ",)*+))?(?: .*)?");
+            + "))?(?: own=((?:[0-9a-z]{1,8}:" + NUMBER + ":" + NUMBER + ",)*+))?(?: modes=(" + NUMBER + "))?(?: .*)?");
 
     /** The {@code brokerClusterName}, as {@link #clusterName} writes it. */
     public final String cluster;
@@ -59,6 +59,9 @@ public final class Lineage {
     /** The end of the log when a master last deleted a topic, or 0. */
     public final long topicDeletedPosition;
 
+    /** The master's {@code Catalog.popModes}. */
+    public final long popModes;
+
     public Lineage(
             String cluster,
             long store,
@@ -69,7 +72,9 @@ public final class Lineage {
             List<Version> versions,
             OwnProgress progress,
             Stamps stamps,
-            long topicDeletedPosition) {
+            long topicDeletedPosition,
+            long popModes) {
+        this.popModes = popModes;
         this.topicDeletedPosition = topicDeletedPosition;
         this.stamps = stamps;
         this.delays = progress.delays;
@@ -95,7 +100,8 @@ public final class Lineage {
                 ancestry,
                 progress,
                 stamps,
-                topicDeletedPosition);
+                topicDeletedPosition,
+                popModes);
     }
 
     /** Returns a cluster's name in printable ASCII without blanks. */
@@ -131,7 +137,8 @@ public final class Lineage {
                         new DelayOffsets(delays),
                         fields.group(11) == null ? Cursors.NONE : parseCursors(fields.group(11))),
                 fields.group(9) == null ? Stamps.NONE : parseStamps(fields.group(9)),
-                fields.group(10) == null ? 0 : Long.parseLong(fields.group(10), RADIX));
+                fields.group(10) == null ? 0 : Long.parseLong(fields.group(10), RADIX),
+                fields.group(12) == null ? 0 : Long.parseLong(fields.group(12), RADIX));
     }
 
     private static Cursors parseCursors(String text) {
@@ -170,7 +177,9 @@ public final class Lineage {
         versions.forEach(
                 version -> appendPair(text, version.branch, version.mark).append(','));
         String deleted = topicDeletedPosition == 0 ? "" : " deleted=" + Long.toString(topicDeletedPosition, RADIX);
-        int lengthMax = LENGTH_MAX - deleted.length();
+        // Earlier releases read no field after one that they do not know, so newer fields come later.
+        String last = popModes == 0 ? "" : " modes=" + Long.toString(popModes, RADIX);
+        int lengthMax = LENGTH_MAX - deleted.length() - last.length();
         String separator = " delay=";
         for (Map.Entry<Integer, Long> level : delays.byLevel.entrySet()) {
             StringBuilder item = appendPair(new StringBuilder(separator), level.getKey(), level.getValue())
@@ -184,19 +193,18 @@ public final class Lineage {
         int withoutStamps = text.length();
         appendStamps(text);
         text.setLength(text.length() > lengthMax ? withoutStamps : text.length());
-        appendCursors(text.append(deleted));
-        return text.toString();
+        appendCursors(text.append(deleted), LENGTH_MAX - last.length());
+        return text.append(last).toString();
     }
 
-    /** Earlier releases read no field after one that they do not know, so this one comes last. */
-    private void appendCursors(StringBuilder text) {
+    private void appendCursors(StringBuilder text, int lengthMax) {
         String separator = " own=";
         for (Map.Entry<String, Cursor> service : cursors.byName.entrySet()) {
             StringBuilder item =
                     new StringBuilder(separator).append(service.getKey()).append(':');
             appendPair(item, service.getValue().first, service.getValue().second)
                     .append(',');
-            if (text.length() + item.length() <= LENGTH_MAX) {
+            if (text.length() + item.length() <= lengthMax) {
                 text.append(item);
                 separator = "";
             }

@@ -229,7 +229,7 @@ final class Attachment {
             StoredOffsets stored = new StoredOffsets(
                     tidemark, claim, claim.mark == 0 && !origin.isRetry ? 0 : origin.state.appliedRevision);
             try {
-                attach(stored, store.evidence(claim, origin.state, origin.logEnd));
+                attach(stored, store.evidence(claim, origin.state, origin.logEnd, stored.rows.values()));
             } catch (RuntimeException | Error e) {
                 // The next merge must start from what this one has left.
                 phase.interrupted();
@@ -279,6 +279,9 @@ final class Attachment {
             boolean timedOut = environment.nanos() - startedNanos >= context.attachTimeoutNanos;
             Merge merge = new Merge(store, inbox, context.notices, stored, evidence, origin, served);
             TableCopy copy = merge.run();
+            if (context.control.changesOffsets()) {
+                store.broker.catalog().restoreTopics(stored.rows.keySet(), evidence.lineage.topicDeletedPosition);
+            }
             store.touched.stop();
             inbox.overruleAdmins(stored.unseen.values());
             preloader.merged(merge.report.outdated);

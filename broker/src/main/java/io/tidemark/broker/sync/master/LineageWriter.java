@@ -110,7 +110,8 @@ final class LineageWriter {
                         mark == 0 ? versions : versionsAt(mark),
                         progress,
                         stamps,
-                        Math.max(inheritedDeletion, store.record.topicDeletedPosition()))
+                        Math.max(inheritedDeletion, store.record.topicDeletedPosition()),
+                        store.broker.catalog().popModes())
                 .format();
     }
 

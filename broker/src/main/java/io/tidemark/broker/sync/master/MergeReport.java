@@ -116,7 +116,7 @@ final class MergeReport {
             notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);
         }
         boolean wrongLog = evidence.log == Evidence.Log.OTHER || (evidence.log == Evidence.Log.SHORT && !hasTakenState);
-        boolean keepsOwn = declined > 0 || (wrongLog && storedPositions > 0);
+        boolean keepsOwn = declined > 0 || !evidence.uncopied.isEmpty() || (wrongLog && storedPositions > 0);
         declined += unproven;
         if (!evidence.facts.has(Fact.OBSERVER) && (keepsOwn || unproven > 0)) {
             objection = keepsOwn ? evidence.objection() : Notice.SHORT_LOG;

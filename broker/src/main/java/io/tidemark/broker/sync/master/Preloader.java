@@ -125,13 +125,14 @@ final class Preloader {
 
     /** Returns whether the broker has all that the state depends on. */
     private boolean take(Origin origin, StoredState state, String source) {
-        Evidence evidence = store.evidence(state.claim, origin.state, origin.logEnd);
+        Evidence evidence = store.evidence(state.claim, origin.state, origin.logEnd, state.rows.values());
         if (!mayTake(evidence) || evidence.isOfOtherCluster()) {
             return false;
         }
         origin.beforeChange.run();
         delays.preload(evidence);
         int positions = new Preload(store, origin, served, evidence).run(state);
+        store.broker.catalog().restoreTopics(state.rows.keySet(), state.lineage.topicDeletedPosition);
         taken = state.claim;
         reportIfLate(positions);
         logger.info(

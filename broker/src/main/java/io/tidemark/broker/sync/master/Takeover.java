@@ -148,6 +148,8 @@ final class Takeover {
                 return "they refer to another message log";
             case POP_RECORDS:
                 return "they depend on the previous master's POP records";
+            case UNCOPIED:
+                return "it lacks a topic, group or consume mode that they depend on";
             case REPLACED_FILE:
                 return "its own were replaced, or written without the plug-in";
             default:

@@ -17,6 +17,10 @@ public interface Broker {
 
     MessageLog log();
 
+    default Catalog catalog() {
+        return new Catalog() {};
+    }
+
     StoreFiles files();
 
     DelayLevels delayLevels();

@@ -49,7 +49,7 @@ public final class MasterCursors {
     }
 
     private static boolean proves(Evidence evidence) {
-        return evidence.log == Evidence.Log.SAME && evidence.isTrusted();
+        return evidence.log == Evidence.Log.SAME && evidence.isTrusted() && evidence.uncopied.isEmpty();
     }
 
     /**

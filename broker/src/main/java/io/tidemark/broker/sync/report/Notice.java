@@ -22,6 +22,9 @@ public enum Notice {
     POP_RECORDS(
             "the broker keeps its own offsets, because Tidemark's depend on POP records that only the previous master"
                     + " has. To use Tidemark's offsets after a failover, set popConsumerKVServiceEnable=false"),
+    UNCOPIED(
+            "the broker keeps its own offsets for some rows, because it had not copied a new topic, group or consume mode from the"
+                    + " previous master. Repeat those changes of the last minute on this broker"),
     NAME_CLASH(
             "the broker does not use Tidemark, because a broker with another message log has the same brokerName. Give"
                     + " each RocketMQ cluster its own broker names or its own Tidemark cluster; if the other broker is gone for"

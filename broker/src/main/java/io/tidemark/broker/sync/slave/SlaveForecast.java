@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.slave;
 
+import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.forecast.Rehearsal;
@@ -38,7 +39,9 @@ final class SlaveForecast {
                 // Without epochs, an operator promotes a slave by restarting it, and it then keeps its state, but
                 // forgets what it has witnessed.
                 Witness witness = newest.epoch == 0 ? new Witness() : standby.witness;
-                rehearsal.compare(store.evidence(state.claim), witness, store::ownOffset, state.rows.values());
+                Evidence evidence =
+                        store.evidence(state.claim, store.mark.read(), store.log.end(), state.rows.values());
+                rehearsal.compare(evidence, witness, store::ownOffset, state.rows.values());
                 standby.unprovenRows()
                         .forEach(row -> rehearsal.countUnproven(store::ownOffset, state.rows.get(row.key()), row));
             }

@@ -14,6 +14,9 @@ import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.TouchedPositions;
 import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.Row;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +72,12 @@ public final class OwnStore {
      * @param logEnd the end of the log at that time
      */
     public Evidence evidence(Claim claim, TableState own, long logEnd) {
-        return new Evidence(broker, record, claim, own, mark.read().merged, logEnd, mode);
+        return evidence(claim, own, logEnd, Collections.emptyList());
+    }
+
+    /** As above, for a master that would take the offsets of these rows. */
+    public Evidence evidence(Claim claim, TableState own, long logEnd, Collection<Row> rows) {
+        return new Evidence(broker, record, claim, own, mark.read().merged, logEnd, mode, rows);
     }
 
     /** Compares the current table and log with a claim's lineage. */
