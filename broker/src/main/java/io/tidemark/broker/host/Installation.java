@@ -148,7 +148,10 @@ public final class Installation {
                 change));
         LagTracker lag = new LagTracker(table::rows, queues, sent, System::nanoTime, System::currentTimeMillis);
         SurvivorHooks survivors = new SurvivorHooks(
-                controller, replicator, new RocketMqSurvivorHost(controller, broker.log(), queues), logger);
+                controller,
+                replicator,
+                new RocketMqSurvivorHost(controller, broker.log(), queues, replicator::followsEndedPolls),
+                logger);
         resets.onRedirect((row, offsets) -> {
             lag.reset(row, offsets);
             survivors.reset(row, offsets);

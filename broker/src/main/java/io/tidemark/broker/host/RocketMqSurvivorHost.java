@@ -3,6 +3,8 @@ package io.tidemark.broker.host;
 import io.tidemark.broker.lag.Queues;
 import io.tidemark.broker.survivor.HostBroker;
 import io.tidemark.broker.survivor.Position;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.store.config.BrokerRole;
@@ -14,11 +16,18 @@ final class RocketMqSurvivorHost implements HostBroker {
     private final RocketMqLog log;
     private final Queues queues;
     private final boolean controllerMode;
+    private final BooleanSupplier followsEndedPolls;
+
+    /** The pulls that wait for messages, by "topic@queueId". */
+    private final Map<?, ?> longPolls;
 
     /** Null without an HA service. */
     private final @Nullable HaReplication slaves;
 
-    RocketMqSurvivorHost(BrokerController controller, RocketMqLog log, Queues queues) {
+    RocketMqSurvivorHost(
+            BrokerController controller, RocketMqLog log, Queues queues, BooleanSupplier followsEndedPolls) {
+        this.followsEndedPolls = followsEndedPolls;
+        this.longPolls = (Map<?, ?>) ReflectiveAccess.field(controller.getPullRequestHoldService(), "pullRequestTable");
         this.controller = controller;
         this.log = log;
         this.queues = queues;
@@ -74,14 +83,33 @@ final class RocketMqSurvivorHost implements HostBroker {
         return position.queueId >= 0 && position.queueId < queues.readable(position.topic);
     }
 
+    @Override
+    public long slaveEnd(long startMax) {
+        boolean serves = slavesAcceptPulls() || !followsEndedPolls.getAsBoolean();
+        return slaves == null || !serves ? NONE : slaves.acknowledgedEnd(startMax);
+    }
+
     /**
      * The members under a controller take turns, so they are taken to have the same {@code slaveReadEnable}. A fixed slave may have
      * its own, and one of 4.9 serves pulls regardless.
      */
+    private boolean slavesAcceptPulls() {
+        return !controllerMode || controller.getBrokerConfig().isSlaveReadEnable();
+    }
+
     @Override
-    public long slaveEnd(long startMax) {
-        boolean servesPulls = !controllerMode || controller.getBrokerConfig().isSlaveReadEnable();
-        return slaves == null || !servesPulls ? NONE : slaves.acknowledgedEnd(startMax);
+    public void endLongPolls() {
+        if (slavesAcceptPulls()) {
+            return;
+        }
+        for (Object key : longPolls.keySet()) {
+            String queue = key.toString();
+            int at = queue.lastIndexOf('@');
+            controller
+                    .getPullRequestHoldService()
+                    .notifyMessageArriving(
+                            queue.substring(0, at), Integer.parseInt(queue.substring(at + 1)), Long.MAX_VALUE);
+        }
     }
 
     @Override

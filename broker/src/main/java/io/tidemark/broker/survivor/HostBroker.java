@@ -30,6 +30,9 @@ public interface HostBroker {
      */
     long slaveEnd(long startMax);
 
+    /** Responds to the pulls that wait for messages, unless slaves serve pulls anyway. */
+    void endLongPolls();
+
     /** Whether the broker's table has an offset for the position. */
     boolean hasOffset(Position position);
 

@@ -15,19 +15,28 @@ public final class Survivors {
     /** Null while the broker is no master. It outlasts a master's re-election, which shortens no log. */
     private volatile @Nullable Watch watch;
 
+    /** Until when a pull from the last term as master may still arrive in the waiting list. Belongs to the thread that ticks. */
+    private long pollsEndNanos;
+
     /** Must be called before the broker accepts messages. */
     public Survivors(HostBroker broker, SavedMessages saved, LongSupplier nanoClock) {
         this.broker = broker;
         this.saved = saved;
         this.nanoClock = nanoClock;
+        this.pollsEndNanos = nanoClock.getAsLong();
         this.watch = broker.isMaster() ? new Watch(broker, saved, nanoClock.getAsLong()) : null;
     }
 
     /** Follows the broker's role and its slaves. Must be called more often than either can change. */
     public void tick() {
         Watch current = watch();
+        long nowNanos = nanoClock.getAsLong();
         if (current != null) {
-            current.tick(nanoClock.getAsLong());
+            pollsEndNanos = nowNanos + Watch.LONG_POLL_NANOS;
+            current.tick(nowNanos);
+        } else if (!saved.observes && nowNanos - pollsEndNanos < 0) {
+            // They would return the next master's messages, and that master would take their consumers for survivors.
+            broker.endLongPolls();
         }
     }
 

@@ -14,7 +14,7 @@ final class Watch {
     static final long OPEN_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     /** The longest time for which a broker holds a client's pull, with the 5 s between its checks. */
-    private static final long LONG_POLL_NANOS = TimeUnit.SECONDS.toNanos(30);
+    static final long LONG_POLL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     final HostBroker broker;
     final SavedMessages saved;

@@ -270,6 +270,11 @@ public final class Replicator {
         return stopped ? 0 : term.status.token;
     }
 
+    /** Whether the previous master is known to serve none of this master's messages to the long polls that it held. */
+    public boolean followsEndedPolls() {
+        return term.followsEndedPolls();
+    }
+
     public boolean isStopped() {
         return stopped;
     }

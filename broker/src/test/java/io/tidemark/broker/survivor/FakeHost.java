@@ -14,6 +14,7 @@ final class FakeHost implements HostBroker {
     boolean hasOffset = true;
     boolean broadcasting;
     boolean locked;
+    int longPolls;
 
     @Override
     public boolean isMaster() {
@@ -47,6 +48,11 @@ final class FakeHost implements HostBroker {
                 .mapToLong(Slave::end)
                 .max()
                 .orElse(NONE);
+    }
+
+    @Override
+    public void endLongPolls() {
+        longPolls = 0;
     }
 
     @Override

@@ -176,4 +176,16 @@ class NoCauseTest extends SurvivorsFixture {
         promoteAndGrowTo(600);
         assertThat(consumer.push(500, 500)).isEqualTo(SERVED);
     }
+
+    @Test
+    void aDeposedMasterEndsItsLongPolls() {
+        host.longPolls = 3;
+        promoteAndGrowTo(400);
+        assertThat(host.longPolls).isEqualTo(3);
+
+        host.master = false;
+        pass(1);
+
+        assertThat(host.longPolls).isZero();
+    }
 }

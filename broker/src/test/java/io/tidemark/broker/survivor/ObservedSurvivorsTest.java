@@ -25,4 +25,14 @@ class ObservedSurvivorsTest extends SurvivorsFixture {
                 .contains("would have saved 100 messages")
                 .endsWith("skips=100 mode=observe)");
     }
+
+    @Test
+    void aDeposedObserverKeepsItsLongPolls() {
+        host.longPolls = 3;
+        promoteAndGrowTo(400);
+        host.master = false;
+        pass(1);
+
+        assertThat(host.longPolls).isEqualTo(3);
+    }
 }

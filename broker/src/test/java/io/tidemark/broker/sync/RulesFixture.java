@@ -33,7 +33,8 @@ public abstract class RulesFixture extends TermFixture {
                 OwnProgress.NONE,
                 new Stamps(bucket -> stamp),
                 0,
-                0);
+                0,
+                true);
     }
 
     public static Claim claim(long token, long mark, String lineage) {

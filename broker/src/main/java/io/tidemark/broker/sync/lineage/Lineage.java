@@ -20,7 +20,18 @@ import java.util.regex.Pattern;
 public final class Lineage {
     /** Proves nothing. Stands for text that this plug-in cannot read. */
     public static final Lineage EMPTY = new Lineage(
-            "", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), OwnProgress.NONE, Stamps.NONE, 0, 0);
+            "",
+            0,
+            0,
+            0,
+            false,
+            Collections.emptyList(),
+            Collections.emptyList(),
+            OwnProgress.NONE,
+            Stamps.NONE,
+            0,
+            0,
+            false);
 
     private static final int LENGTH_MAX = 1_024;
     private static final int VERSIONS_MAX = 6;
@@ -31,7 +42,8 @@ public final class Lineage {
     private static final Pattern TEXT = Pattern.compile("1 cluster=(\\S*) store=(" + NUMBER + "):(" + NUMBER
             + ") seen=(" + NUMBER + ") pop=([01]) log=" + PAIRS + " table=" + PAIRS + "(?: delay=((?:[0-9a-z]{1,4}:"
             + NUMBER + ",)*+))?" + "(?: stamps=((?:[0-9a-v]:" + NUMBER + ",){0,32}))?(?: deleted=(" + NUMBER
-            + "))?(?: own=((?:[0-9a-z]{1,8}:" + NUMBER + ":" + NUMBER + ",)*+))?(?: modes=(" + NUMBER + "))?(?: .*)?");
+            + "))?(?: own=((?:[0-9a-z]{1,8}:" + NUMBER + ":" + NUMBER + ",)*+))?(?: modes=(" + NUMBER
+            + "))?( polls=1)?(?: .*)?");
 
     /** The {@code brokerClusterName}, as {@link #clusterName} writes it. */
     public final String cluster;
@@ -62,6 +74,9 @@ public final class Lineage {
     /** The master's {@code Catalog.popModes}. */
     public final long popModes;
 
+    /** Whether the master ends its long polls when it is deposed. */
+    public final boolean endsPolls;
+
     public Lineage(
             String cluster,
             long store,
@@ -73,7 +88,9 @@ public final class Lineage {
             OwnProgress progress,
             Stamps stamps,
             long topicDeletedPosition,
-            long popModes) {
+            long popModes,
+            boolean endsPolls) {
+        this.endsPolls = endsPolls;
         this.popModes = popModes;
         this.topicDeletedPosition = topicDeletedPosition;
         this.stamps = stamps;
@@ -101,7 +118,8 @@ public final class Lineage {
                 progress,
                 stamps,
                 topicDeletedPosition,
-                popModes);
+                popModes,
+                endsPolls);
     }
 
     /** Returns a cluster's name in printable ASCII without blanks. */
@@ -138,7 +156,8 @@ public final class Lineage {
                         fields.group(11) == null ? Cursors.NONE : parseCursors(fields.group(11))),
                 fields.group(9) == null ? Stamps.NONE : parseStamps(fields.group(9)),
                 fields.group(10) == null ? 0 : Long.parseLong(fields.group(10), RADIX),
-                fields.group(12) == null ? 0 : Long.parseLong(fields.group(12), RADIX));
+                fields.group(12) == null ? 0 : Long.parseLong(fields.group(12), RADIX),
+                fields.group(13) != null);
     }
 
     private static Cursors parseCursors(String text) {
@@ -178,7 +197,7 @@ public final class Lineage {
                 version -> appendPair(text, version.branch, version.mark).append(','));
         String deleted = topicDeletedPosition == 0 ? "" : " deleted=" + Long.toString(topicDeletedPosition, RADIX);
         // Earlier releases read no field after one that they do not know, so newer fields come later.
-        String last = popModes == 0 ? "" : " modes=" + Long.toString(popModes, RADIX);
+        String last = (popModes == 0 ? "" : " modes=" + Long.toString(popModes, RADIX)) + (endsPolls ? " polls=1" : "");
         int lengthMax = LENGTH_MAX - deleted.length() - last.length();
         String separator = " delay=";
         for (Map.Entry<Integer, Long> level : delays.byLevel.entrySet()) {

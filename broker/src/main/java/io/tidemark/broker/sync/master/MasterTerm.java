@@ -100,6 +100,11 @@ public final class MasterTerm extends Term {
     }
 
     @Override
+    public boolean followsEndedPolls() {
+        return preloader.followsEndedPolls;
+    }
+
+    @Override
     public OwnProgress taken() {
         return delays.taken();
     }

@@ -36,6 +36,9 @@ final class Preloader {
 
     private volatile boolean merged;
 
+    /** Whether the previous master is known to end its long polls when it is deposed. */
+    volatile boolean followsEndedPolls;
+
     private boolean late;
 
     /** The claim of the state that the table has taken. */
@@ -126,6 +129,7 @@ final class Preloader {
     /** Returns whether the broker has all that the state depends on. */
     private boolean take(Origin origin, StoredState state, String source) {
         Evidence evidence = store.evidence(state.claim, origin.state, origin.logEnd, state.rows.values());
+        followsEndedPolls = evidence.lineage.endsPolls && evidence.isTrusted();
         if (!mayTake(evidence) || evidence.isOfOtherCluster()) {
             return false;
         }

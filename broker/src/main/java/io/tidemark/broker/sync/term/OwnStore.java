@@ -28,7 +28,7 @@ public final class OwnStore {
     public final TableMark mark;
     public final StoreRecord record;
     public final TouchedPositions touched = new TouchedPositions();
-    private final Mode mode;
+    public final Mode mode;
 
     /** Whether the broker loaded no offsets. A start that fails early leaves such a file, so it is no operator's edit. */
     private final boolean startedBlank;

@@ -58,6 +58,10 @@ public abstract class Term {
     /** Advances a master's mark. */
     public void advanceMark() {}
 
+    public boolean followsEndedPolls() {
+        return false;
+    }
+
     /** Returns the broker's own progress as far as a master has taken it from Tidemark. */
     public OwnProgress taken() {
         return OwnProgress.NONE;

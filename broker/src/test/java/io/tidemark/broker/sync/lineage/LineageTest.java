@@ -100,4 +100,16 @@ class LineageTest {
     void blanksAfterAStoredClusterNameAreIgnored() {
         assertThat(Lineage.parse(TEXT.replace("east", "east%20%20")).cluster).isEqualTo("east");
     }
+
+    @Test
+    void modesAndPollsFollowTheCursorsAndAlwaysFit() {
+        StringBuilder text = new StringBuilder(TEXT + " own=");
+        IntStream.range(100, 200).forEach(queueId -> text.append("pop" + queueId + ":zzzzzzzzzz:0,"));
+
+        Lineage lineage = Lineage.parse(text + " modes=zz polls=1 later=1");
+
+        assertThat(lineage.popModes).isEqualTo(1_295);
+        assertThat(lineage.endsPolls).isTrue();
+        assertThat(lineage.format()).hasSizeBetween(1_000, 1_024).endsWith(":0, modes=zz polls=1");
+    }
 }
