@@ -12,6 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32;
 
 /** A JSON file that RocketMQ's {@code ConfigManager} saves. Must be created before the broker starts. */
@@ -19,7 +20,7 @@ final class ConfigFile implements SavedFile {
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final Path path;
-    private final boolean forcesSaves;
+    private final BooleanSupplier mayForce;
     private final long loadedDigest;
     private final long backupDigest;
     private String fileStamp;
@@ -60,10 +61,10 @@ final class ConfigFile implements SavedFile {
         }
     }
 
-    /** @param forcesSaves whether to force each save to disk */
-    ConfigFile(Path path, boolean forcesSaves) throws IOException {
+    /** @param mayForce whether to force a save to disk; called once it has been read */
+    ConfigFile(Path path, BooleanSupplier mayForce) throws IOException {
         this.path = path;
-        this.forcesSaves = forcesSaves;
+        this.mayForce = mayForce;
         this.fileStamp = stamp(path);
         this.backupStamp = stamp(backup(path));
         this.loadedDigest = digest(path, false);
@@ -112,7 +113,7 @@ final class ConfigFile implements SavedFile {
         // The broker first replaces the backup. A change of the file alone is an operator's.
         String newBackupStamp = stamp(backup(path));
         boolean savedByBroker = !newBackupStamp.equals(backupStamp) || digest == MISSING;
-        long saved = digest(path, forcesSaves);
+        long saved = digest(path, true);
         if (saved == MISSING || !stamp.equals(stamp(path))) {
             return MISSING;
         }
@@ -141,7 +142,7 @@ final class ConfigFile implements SavedFile {
      *
      * @param force whether to force the file to disk, without which it could differ from the record after a power cut
      */
-    private static long digest(Path file, boolean force) throws IOException {
+    private long digest(Path file, boolean force) throws IOException {
         CRC32 crc = new CRC32();
         Braces braces = new Braces();
         try (FileChannel channel = FileChannel.open(file)) {
@@ -153,7 +154,7 @@ final class ConfigFile implements SavedFile {
             if (!braces.areClosed()) {
                 return MISSING;
             }
-            if (force) {
+            if (force && mayForce.getAsBoolean()) {
                 channel.force(true);
             }
         } catch (NoSuchFileException e) {

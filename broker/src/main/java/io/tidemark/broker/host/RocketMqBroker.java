@@ -68,11 +68,13 @@ final class RocketMqBroker implements Broker {
         Object scheduler = ReflectiveAccess.getIfPresent(controller, "getScheduleMessageService");
         this.delayLevels = new RocketMqDelayLevels(
                 scheduler != null ? scheduler : ReflectiveAccess.get(log.store(), "getScheduleMessageService"));
+        LogBeforeFiles flushes = new LogBeforeFiles(log, mode);
+        offsets.beforeWrites(flushes::beforeOffsets);
         this.files = new RocketMqFiles(
                 Paths.get(controller.getMessageStoreConfig().getStorePathRootDir()),
                 offsets.file(),
                 delayLevels.file(),
-                mode != Mode.OBSERVE);
+                flushes);
         this.controllerMode = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
         this.slaveMayAct = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableSlaveActingMaster");
         this.isIsolated = ReflectiveAccess.optionalMethod(controller, "isIsolated");

@@ -73,14 +73,13 @@ final class RocketMqFiles implements StoreFiles {
 
     /**
      * @param offsetFile null if the broker keeps its offsets in RocksDB
-     * @param forcesSaves whether to force each file that the broker saves to disk
      */
-    RocketMqFiles(Path storeDirectory, @Nullable Path offsetFile, Path delayFile, boolean forcesSaves)
+    RocketMqFiles(Path storeDirectory, @Nullable Path offsetFile, Path delayFile, LogBeforeFiles log)
             throws IOException {
         File lock = storeDirectory.resolve("lock").toFile();
         this.record = storeDirectory.resolve("tidemark.started");
-        this.offsetFile = offsetFile == null ? new LockFile(lock) : new ConfigFile(offsetFile, forcesSaves);
-        this.delayFile = new ConfigFile(delayFile, forcesSaves);
+        this.offsetFile = offsetFile == null ? new LockFile(lock) : new ConfigFile(offsetFile, log::coversOffsets);
+        this.delayFile = new ConfigFile(delayFile, log::flush);
         this.standbyFile = new StandbyFile(storeDirectory);
         this.recordAtStart = readRecord(record);
         // The lock file is created when the store is loaded, but stays empty until the first start.

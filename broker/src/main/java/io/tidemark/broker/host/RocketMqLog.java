@@ -19,7 +19,7 @@ import org.apache.rocketmq.store.config.FlushDiskType;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.jspecify.annotations.Nullable;
 
-/** The commit log and queues of a running broker. Only {@link #isFlushed} is not thread-safe. */
+/** The commit log and queues of a running broker. Thread-safe. */
 @SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger, which brokers still run
 final class RocketMqLog implements MessageLog {
     /** RocketMQ's default for how far a slave may lag and still count as a replica. */
@@ -64,7 +64,7 @@ final class RocketMqLog implements MessageLog {
     private final ReflectiveAccess.@Nullable Call wakeReplication;
     private final AtomicInteger slaves;
     private final AtomicLong slavePosition;
-    private long nextFlushNanos = System.nanoTime();
+    private volatile long nextFlushNanos = System.nanoTime();
 
     RocketMqLog(BrokerController controller, RocketMqVersion version, int flushIntervalMillis) {
         this.flushIntervalMillis = flushIntervalMillis;

@@ -32,6 +32,7 @@ final class StockOffsetTable implements BrokerOffsets {
     /** The plug-in's row as such a manager has saved it. Guarded by the {@link TableMark}. */
     private Map<Integer, Long> savedFields = Collections.emptyMap();
 
+    private volatile Runnable beforeWrite = () -> {};
     private volatile ResetListener resetListener = (row, before, after, change) -> change.run();
 
     /** Is told of a reset before it is made, and must run {@code change}, which makes it. The maps are by queue id. */
@@ -62,12 +63,19 @@ final class StockOffsetTable implements BrokerOffsets {
         return type.startsWith("RocksDB") || type.endsWith("V2") ? null : Paths.get(manager.configFilePath());
     }
 
+    /** Sets what runs before each write of the offset file, and before each save to RocksDB that the plug-in asks for. */
+    void beforeWrites(Runnable action) {
+        beforeWrite = action;
+    }
+
     /** Announces each save of the offset file. After an internal error, the broker saves as a stock broker does. */
     void announceSavesTo(Replicator replicator) {
         if (file() != null) {
             table.onSave(snapshot -> {
                 try {
-                    return replicator.beforeSave(snapshot);
+                    Map<String, ConcurrentMap<Integer, Long>> rows = replicator.beforeSave(snapshot);
+                    beforeWrite.run();
+                    return rows;
                 } catch (RuntimeException | Error e) {
                     replicator.failed(e);
                     return table;
@@ -159,6 +167,9 @@ final class StockOffsetTable implements BrokerOffsets {
 
     @Override
     public void flush() {
+        if (file() == null) {
+            beforeWrite.run();
+        }
         manager.persist();
     }
 }

@@ -3,6 +3,8 @@ package io.tidemark.broker.host;
 import static io.tidemark.broker.sync.port.SavedFile.MISSING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.FakeBroker;
+import io.tidemark.broker.sync.port.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RocketMqFilesTest {
@@ -28,7 +31,8 @@ class RocketMqFilesTest {
     }
 
     private RocketMqFiles start(@Nullable Path offsetFile) throws IOException {
-        return new RocketMqFiles(store, offsetFile, store.resolve("delayOffset.json"), true);
+        return new RocketMqFiles(
+                store, offsetFile, store.resolve("delayOffset.json"), new LogBeforeFiles(new FakeBroker(), Mode.FULL));
     }
 
     private void saveAsBroker(String json) throws IOException {
@@ -106,5 +110,17 @@ class RocketMqFilesTest {
 
         Files.setLastModifiedTime(lock, FileTime.from(Instant.now().plusSeconds(60)));
         assertThat(start().recordFollowsLastStart()).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Mode.class)
+    void theLogIsFlushedForASaveOfTheDelayOffsetsUnlessTheBrokerObserves(Mode mode) throws IOException {
+        FakeBroker log = new FakeBroker();
+        Path delays = store.resolve("delayOffset.json");
+        RocketMqFiles files = new RocketMqFiles(store, file(), delays, new LogBeforeFiles(log, mode));
+        Files.writeString(delays, "{}");
+
+        assertThat(files.delayFile().pollSaved()).isNotEqualTo(MISSING);
+        assertThat(log.forcedEnd).isEqualTo(mode == Mode.OBSERVE ? 0 : log.end);
     }
 }

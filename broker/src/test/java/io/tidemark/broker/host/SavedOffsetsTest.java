@@ -3,8 +3,10 @@ package io.tidemark.broker.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.broker.sync.FakeBroker;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.StoreRecord;
+import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +61,11 @@ class SavedOffsetsTest implements PluginLog {
             table = new ObservedTable(manager, manager.getOffsetTable());
             manager.setOffsetTable(table);
             record = new StoreRecord(
-                    new RocketMqFiles(store, file(), delayFile(), false), () -> ++ids, table, 0, SavedOffsetsTest.this);
+                    new RocketMqFiles(store, file(), delayFile(), new LogBeforeFiles(new FakeBroker(), Mode.OBSERVE)),
+                    () -> ++ids,
+                    table,
+                    0,
+                    SavedOffsetsTest.this);
             record.update();
             table.onSave(snapshot -> {
                 var rows = snapshot.get();

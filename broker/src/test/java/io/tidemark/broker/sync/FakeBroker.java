@@ -45,7 +45,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     volatile boolean hasSuccessor;
     volatile int flushIntervalMillis;
     /** The highest position that the plug-in has asked to be flushed. */
-    volatile long forcedEnd;
+    public volatile long forcedEnd;
 
     volatile long replicatedEnd;
     volatile String cluster = "east";
