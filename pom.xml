@@ -95,6 +95,9 @@
         <rocketmq53.version>5.3.3</rocketmq53.version>
         <rocketmq550.version>5.5.0</rocketmq550.version>
         <rocketmq-client-java.version>5.0.8</rocketmq-client-java.version>
+        <!-- Further clients on which MigrationTest runs the consumer plug-in. rocketmq-spring 2.3.6 brings 5.3.2. -->
+        <rocketmq52.version>5.2.0</rocketmq52.version>
+        <rocketmq532.version>5.3.2</rocketmq532.version>
         <!-- The npm package that one scenario installs. -->
         <rocketmq-client-nodejs.version>1.0.8</rocketmq-client-nodejs.version>
         <!-- Systems that scripts/peers benchmarks. The build does not use them. -->

@@ -3,7 +3,6 @@ package com.example;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.rocketmq.TidemarkOffsetStore;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.spring.annotation.RocketMQMessageListener;
 import org.apache.rocketmq.spring.core.RocketMQListener;
 import org.apache.rocketmq.spring.core.RocketMQPushConsumerLifecycleListener;
@@ -25,7 +24,6 @@ public class BillingListener implements RocketMQListener<String>, RocketMQPushCo
     @SuppressWarnings("deprecation") // setOffsetStore has no replacement
     public void prepareStart(DefaultMQPushConsumer consumer) {
         consumer.setOffsetStore(new TidemarkOffsetStore(tidemark, consumer.getConsumerGroup()));
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET); // applies only to a new group
     }
 
     @Override

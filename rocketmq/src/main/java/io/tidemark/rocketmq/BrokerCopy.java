@@ -33,7 +33,11 @@ final class BrokerCopy {
     /** Sends the offsets. An unreachable broker costs one connection attempt, however many queues it has. */
     void write(Map<MessageQueue, Long> offsets) {
         if (!offsets.isEmpty()) {
-            brokers.get().ifPresent(found -> write(found, offsets));
+            try {
+                brokers.get().ifPresent(found -> write(found, offsets));
+            } catch (BrokerLookup.UnknownConsumerException e) {
+                LOG.debug("group={}: offsets are not copied to the brokers", group, e); // the lookup has warned
+            }
         }
     }
 
@@ -47,7 +51,7 @@ final class BrokerCopy {
             try {
                 target.commit(entry.getKey(), entry.getValue());
                 failing.remove(broker);
-            } catch (MQClientException | RuntimeException e) {
+            } catch (MQClientException | RuntimeException | LinkageError e) {
                 failed.add(broker);
                 if (failing.add(broker)) {
                     LOG.warn(

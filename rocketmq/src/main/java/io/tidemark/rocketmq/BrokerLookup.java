@@ -1,8 +1,11 @@
 package io.tidemark.rocketmq;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.client.consumer.store.LocalFileOffsetStore;
 import org.apache.rocketmq.client.consumer.store.OffsetStore;
@@ -11,7 +14,6 @@ import org.apache.rocketmq.client.impl.MQClientManager;
 import org.apache.rocketmq.client.impl.consumer.DefaultLitePullConsumerImpl;
 import org.apache.rocketmq.client.impl.consumer.DefaultMQPullConsumerImpl;
 import org.apache.rocketmq.client.impl.consumer.DefaultMQPushConsumerImpl;
-import org.apache.rocketmq.client.impl.consumer.MQConsumerInner;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,76 +25,105 @@ import org.slf4j.LoggerFactory;
  */
 final class BrokerLookup {
 
+    /** A consumer may be using the store, but its brokers are unknown. */
+    static final class UnknownConsumerException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        UnknownConsumerException(String reason, @Nullable Throwable cause) {
+            super("cannot identify the store's consumer, so a queue that Tidemark lacks waits: " + reason, cause);
+        }
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(TidemarkOffsetStore.class);
 
     private final String group;
     private final AtomicBoolean warned = new AtomicBoolean();
 
+    /** Whether any consumer may have used the store. A consumer can still read after its shutdown has unregistered it. */
+    private volatile boolean mayHaveConsumer;
+
     BrokerLookup(String group) {
         this.group = group;
     }
 
-    /** Returns the brokers of the store's consumer, or empty if that consumer is not running or cannot be identified. */
+    /**
+     * Returns the brokers of the store's consumer, or empty if the application uses the store without a consumer.
+     *
+     * @throws UnknownConsumerException if neither is certain
+     */
     Optional<BrokerOffsets> brokersOf(OffsetStore store) {
-        try {
-            Optional<MQClientInstance> instance = instanceOf(store);
-            if (instance.isEmpty()) {
-                warnOnce(
-                        "no running consumer of this group uses this store; create the store with the consumer's group,"
-                                + " including its namespace");
-            }
-            return instance.map(found -> new ConsumerBrokers(found, group));
-        } catch (NoSuchMethodError e) {
-            warnOnce("this rocketmq-client does not list its consumers (" + e.getMessage() + "); use version 5.5.0");
-            return Optional.empty();
-        }
-    }
-
-    private Optional<MQClientInstance> instanceOf(OffsetStore store) {
         List<MQClientInstance> wrapping = new ArrayList<>();
-        for (MQClientInstance instance :
-                MQClientManager.getInstance().getFactoryTable().values()) {
-            OffsetStore used = storeOf(instance.selectConsumer(group));
-            if (used == store) {
-                return Optional.of(instance);
-            }
-            if (mayWrapAnotherStore(used)) {
-                wrapping.add(instance);
+        for (Object value : table(MQClientManager.getInstance(), "factoryTable").values()) {
+            MQClientInstance instance = (MQClientInstance) value;
+            for (Map.Entry<?, ?> consumer : table(instance, "consumerTable").entrySet()) {
+                OffsetStore used = storeOf(consumer.getValue());
+                boolean sameGroup = group.equals(consumer.getKey());
+                if (used == store || sameGroup || mayWrapAnotherStore(used)) {
+                    mayHaveConsumer = true;
+                }
+                if (used == store) {
+                    // The brokers know the consumer's group, which may have a namespace that the store's lacks.
+                    return Optional.of(new ConsumerBrokers(instance, (String) consumer.getKey()));
+                }
+                if (sameGroup && mayWrapAnotherStore(used)) {
+                    wrapping.add(instance);
+                }
             }
         }
         // An application's wrapper hides the store. Any such consumer will do if all of them use the same name servers.
         long deployments = wrapping.stream()
-                .map(instance -> instance.getClientConfig().getNamesrvAddr())
+                .map(instance -> instance.getMQClientAPIImpl().getNameServerAddressList())
+                .map(addresses -> addresses == null ? Set.of() : Set.copyOf(addresses))
                 .distinct()
                 .count();
-        return deployments == 1 ? Optional.of(wrapping.get(0)) : Optional.empty();
+        if (deployments == 1) {
+            return Optional.of(new ConsumerBrokers(wrapping.get(0), group));
+        }
+        String reason =
+                "no running consumer has this store; pass it to setOffsetStore. A wrapped store needs the consumer's"
+                        + " group, with its namespace, and one name server address for that group";
+        warnOnce(reason);
+        if (mayHaveConsumer) {
+            throw new UnknownConsumerException(reason, null);
+        }
+        return Optional.empty();
+    }
+
+    /** Reads a private map, because clients before 5.3.3 have no accessor. */
+    private Map<?, ?> table(Object owner, String name) {
+        try {
+            Field field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return (Map<?, ?>) field.get(owner);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            String reason = "cannot list RocketMQ's consumers (" + e + "); use a client from 4.5 to 5.5";
+            warnOnce(reason);
+            throw new UnknownConsumerException(reason, e);
+        }
     }
 
     private static boolean mayWrapAnotherStore(@Nullable OffsetStore store) {
         return store != null
                 && !(store instanceof TidemarkOffsetStore
-                        || store instanceof RemoteBrokerOffsetStore
-                        || store instanceof LocalFileOffsetStore);
+                        || store.getClass() == RemoteBrokerOffsetStore.class
+                        || store.getClass() == LocalFileOffsetStore.class);
     }
 
     @SuppressWarnings("deprecation") // the pull consumer is deprecated, and still in use
-    private static @Nullable OffsetStore storeOf(@Nullable MQConsumerInner consumer) {
+    private static @Nullable OffsetStore storeOf(Object consumer) {
         if (consumer instanceof DefaultMQPushConsumerImpl push) {
             return push.getOffsetStore();
         }
-        if (consumer instanceof DefaultLitePullConsumerImpl lite) {
-            return lite.getOffsetStore();
+        if (consumer instanceof DefaultMQPullConsumerImpl pull) {
+            return pull.getOffsetStore();
         }
-        return consumer instanceof DefaultMQPullConsumerImpl pull ? pull.getOffsetStore() : null;
+        // Last, because clients before 4.6 lack this class.
+        return consumer instanceof DefaultLitePullConsumerImpl lite ? lite.getOffsetStore() : null;
     }
 
     private void warnOnce(String cause) {
         if (warned.compareAndSet(false, true)) {
-            LOG.warn(
-                    "group={}: offsets are neither checked against the brokers nor copied to them, so a new queue starts"
-                            + " at consumeFromWhere: {}",
-                    group,
-                    cause);
+            LOG.warn("group={}: offsets are neither checked against the brokers nor copied to them: {}", group, cause);
         }
     }
 }

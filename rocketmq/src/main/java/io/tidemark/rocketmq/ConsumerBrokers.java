@@ -1,41 +1,54 @@
 package io.tidemark.rocketmq;
 
+import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.rocketmq.client.consumer.PullResult;
 import org.apache.rocketmq.client.consumer.PullStatus;
 import org.apache.rocketmq.client.consumer.store.OffsetStore;
-import org.apache.rocketmq.client.consumer.store.ReadOffsetType;
 import org.apache.rocketmq.client.consumer.store.RemoteBrokerOffsetStore;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.impl.CommunicationMode;
-import org.apache.rocketmq.client.impl.consumer.DefaultLitePullConsumerImpl;
-import org.apache.rocketmq.client.impl.consumer.DefaultMQPushConsumerImpl;
+import org.apache.rocketmq.client.impl.MQClientAPIImpl;
+import org.apache.rocketmq.client.impl.consumer.DefaultMQPullConsumerImpl;
 import org.apache.rocketmq.client.impl.consumer.MQConsumerInner;
 import org.apache.rocketmq.client.impl.consumer.PullAPIWrapper;
+import org.apache.rocketmq.client.impl.consumer.PullResultExt;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.filter.ExpressionType;
+import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.common.sysflag.PullSysFlag;
 import org.apache.rocketmq.remoting.exception.RemotingException;
-import org.apache.rocketmq.remoting.protocol.body.KVTable;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.apache.rocketmq.remoting.protocol.heartbeat.SubscriptionData;
 
-/** The brokers as a consumer reaches them: with its routes, connections, TLS settings and credentials. */
+/**
+ * The brokers as a consumer reaches them: with its routes, connections, TLS settings and credentials. Must not link to
+ * RocketMQ's protocol classes, which 5.1 moved to another package; their constants are inlined.
+ */
 record ConsumerBrokers(MQClientInstance instance, String group) implements BrokerOffsets {
 
     @Override
     public long offset(MessageQueue mq) throws MQClientException {
-        long offset = stockStore().readOffset(mq, ReadOffsetType.READ_FROM_STORE);
-        if (offset < QueueOffset.NONE) {
-            throw new MQClientException(
-                    "the offset query to broker " + mq.getBrokerName()
-                            + " failed; the cause is in RocketMQ's client log",
-                    null);
+        try {
+            // The public readOffset hides the cause, and in version 4 reports any error of the broker as "no offset".
+            Method fetch =
+                    RemoteBrokerOffsetStore.class.getDeclaredMethod("fetchConsumeOffsetFromBroker", MessageQueue.class);
+            fetch.setAccessible(true);
+            return (Long) fetch.invoke(stockStore(), mq);
+        } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof MQBrokerException response
+                    && response.getResponseCode() == ResponseCode.QUERY_NOT_FOUND) {
+                return QueueOffset.NONE;
+            }
+            throw failed("the group's offset", mq, e);
         }
-        return offset;
     }
 
     @Override
@@ -56,13 +69,12 @@ record ConsumerBrokers(MQClientInstance instance, String group) implements Broke
     @Override
     public Optional<Long> storeMillis(MessageQueue mq, long offset) throws MQClientException {
         PullAPIWrapper pulls = new PullAPIWrapper(instance, group, false);
-        SubscriptionData all = new SubscriptionData(mq.getTopic(), SubscriptionData.SUB_ALL);
         PullResult result;
         try {
             result = pulls.pullKernelImpl(
                     mq,
-                    all.getSubString(),
-                    all.getExpressionType(),
+                    SubscriptionData.SUB_ALL,
+                    ExpressionType.TAG,
                     /* subVersion= */ 0,
                     offset,
                     /* maxNums= */ 1,
@@ -84,8 +96,10 @@ record ConsumerBrokers(MQClientInstance instance, String group) implements Broke
         if (result.getPullStatus() == PullStatus.OFFSET_ILLEGAL) {
             return Optional.empty();
         }
-        List<MessageExt> found = pulls.processPullResult(mq, result, all).getMsgFoundList();
-        if (found == null || found.isEmpty()) {
+        List<MessageExt> found = result.getPullStatus() == PullStatus.FOUND
+                ? MessageDecoder.decodes(ByteBuffer.wrap(((PullResultExt) result).getMessageBinary()))
+                : List.of();
+        if (found.isEmpty()) {
             throw new MQClientException(
                     "the pull of offset=" + offset + " of " + mq + " returned no message: " + result.getPullStatus(),
                     null);
@@ -100,20 +114,32 @@ record ConsumerBrokers(MQClientInstance instance, String group) implements Broke
 
     @Override
     public Optional<Long> bootMillis(MessageQueue mq) throws MQClientException {
-        String master = instance.findBrokerAddressInPublish(instance.getBrokerNameFromMessageQueue(mq));
+        // Only a static topic needs getBrokerNameFromMessageQueue. Version 4 has neither.
+        boolean logical = mq.getBrokerName().startsWith(MixAll.LOGICAL_QUEUE_MOCK_BROKER_PREFIX);
+        String name = logical ? instance.getBrokerNameFromMessageQueue(mq) : mq.getBrokerName();
+        String master = instance.findBrokerAddressInPublish(name);
         if (master == null) {
             throw new MQClientException("broker " + mq.getBrokerName() + " has no master", null);
         }
         try {
-            KVTable statistics = instance.getMQClientAPIImpl()
-                    .getBrokerRuntimeInfo(master, instance.getMQAdminImpl().getTimeoutMillis());
-            return Optional.ofNullable(statistics.getTable().get("bootTimestamp"))
-                    .map(Long::valueOf);
-        } catch (RemotingException | MQBrokerException e) {
-            throw new MQClientException("cannot read the statistics of broker " + mq.getBrokerName() + ": " + e, e);
-        } catch (InterruptedException e) {
-            throw interrupted(mq, e);
+            Object statistics = MQClientAPIImpl.class
+                    .getMethod("getBrokerRuntimeInfo", String.class, long.class)
+                    .invoke(
+                            instance.getMQClientAPIImpl(),
+                            master,
+                            instance.getMQAdminImpl().getTimeoutMillis());
+            Map<?, ?> table =
+                    (Map<?, ?>) statistics.getClass().getMethod("getTable").invoke(statistics);
+            return Optional.ofNullable((String) table.get("bootTimestamp")).map(Long::valueOf);
+        } catch (ReflectiveOperationException e) {
+            throw failed("the statistics", mq, e);
         }
+    }
+
+    private static MQClientException failed(String what, MessageQueue mq, ReflectiveOperationException e) {
+        Throwable cause = e.getCause() == null ? e : e.getCause();
+        String message = "cannot read " + what + " from broker " + mq.getBrokerName() + ": " + cause;
+        return cause instanceof InterruptedException i ? interrupted(mq, i) : new MQClientException(message, cause);
     }
 
     private static MQClientException interrupted(MessageQueue mq, InterruptedException cause) {
@@ -123,9 +149,10 @@ record ConsumerBrokers(MQClientInstance instance, String group) implements Broke
 
     /** Follows {@code computePullFromWhereWithException} of RocketMQ's push and lite pull consumers. */
     @Override
+    @SuppressWarnings("deprecation") // the pull consumer is deprecated, and still in use
     public boolean startsAtEnd(MessageQueue mq) {
         MQConsumerInner consumer = instance.selectConsumer(group);
-        if (!(consumer instanceof DefaultMQPushConsumerImpl || consumer instanceof DefaultLitePullConsumerImpl)) {
+        if (consumer == null || consumer instanceof DefaultMQPullConsumerImpl) {
             return false; // a pull consumer's application chooses its own start
         }
         boolean retryTopic = mq.getTopic().startsWith(MixAll.RETRY_GROUP_TOPIC_PREFIX);

@@ -61,7 +61,13 @@ final class ResumePolicy {
      * @throws MQClientException if the broker cannot be reached
      */
     ResumePoint choose(MessageQueue mq, PositionKey key) throws TidemarkException, MQClientException {
-        BrokerOffsets broker = brokers.get().orElse(null);
+        BrokerOffsets broker;
+        try {
+            broker = brokers.get().orElse(null);
+        } catch (BrokerLookup.UnknownConsumerException e) {
+            // NONE would start the consumer at the end, although the broker may have an offset.
+            return new ResumePoint(cluster.takeOver(key).orElseThrow(() -> e), Origin.STORED);
+        }
         if (broker == null) {
             return new ResumePoint(cluster.takeOver(key).orElse(NONE), Origin.STORED);
         }

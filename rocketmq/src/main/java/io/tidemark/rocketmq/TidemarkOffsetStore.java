@@ -234,7 +234,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
      * Returns the offset at which the consumer resumes. A read from the store releases a position that a reset holds.
      *
      * @return 0 or more for an offset; -1 if neither Tidemark nor the broker has one, or if a memory-only read finds
-     *     none; -2 if the read failed; -3 if an argument is null or a name breaks RocketMQ's rules
+     *     none; -2 if a read from either failed; -3 if an argument is null or a name breaks RocketMQ's rules
      */
     @Override
     public long readOffset(@Nullable MessageQueue mq, @Nullable ReadOffsetType type) {
@@ -355,10 +355,10 @@ public final class TidemarkOffsetStore implements OffsetStore {
                 return ERROR;
             }
             found = resumePolicy.choose(mq, key);
-        } catch (TidemarkException | MQClientException e) {
+        } catch (TidemarkException | MQClientException | BrokerLookup.UnknownConsumerException e) {
             LOG.warn("group={} {}: cannot read its offset at the moment: {}", group, mq, e.toString());
             return ERROR;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             // Report any failure as an error, so that the consumer does not mistake the queue for a new one.
             LOG.warn("group={} {}: cannot read its offset at the moment", group, mq, e);
             return ERROR;

@@ -27,8 +27,6 @@ class ArchitectureTest {
                     "org.apache.rocketmq.common.message..",
                     "org.apache.rocketmq.common.sysflag",
                     "org.apache.rocketmq.remoting.exception",
-                    "org.apache.rocketmq.remoting.protocol.body",
-                    "org.apache.rocketmq.remoting.protocol.heartbeat",
                     "java..",
                     "org.slf4j..",
                     "org.jspecify..");

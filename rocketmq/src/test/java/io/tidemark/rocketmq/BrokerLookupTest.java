@@ -1,11 +1,15 @@
 package io.tidemark.rocketmq;
 
+import static io.tidemark.rocketmq.BillingConsumer.Q0;
+import static io.tidemark.rocketmq.ConsumerApplication.wrap;
+import static org.apache.rocketmq.client.consumer.store.ReadOffsetType.READ_FROM_STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
+import io.tidemark.core.offset.PositionKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.store.OffsetStore;
@@ -30,7 +34,9 @@ class BrokerLookupTest {
 
     private final List<MQClientInstance> instances = new ArrayList<>();
     private final BrokerLookup lookup = new BrokerLookup(GROUP);
-    private final OffsetStore store = newStore();
+    private final ScriptedOffsets cluster = new ScriptedOffsets();
+    private final OffsetStore store =
+            new TidemarkOffsetStore(cluster, GROUP, Duration.ZERO, Duration.ZERO, () -> false, lookup::brokersOf);
 
     @AfterEach
     void unregister() {
@@ -56,9 +62,41 @@ class BrokerLookupTest {
     void doesNotGuessBetweenDeploymentsAndWarnsOnce() {
         register(wrap(newStore()), "127.0.0.1:1");
         register(wrap(store), "127.0.0.1:2");
-        assertThat(lookup.brokersOf(store)).isEmpty();
-        assertThat(lookup.brokersOf(store)).isEmpty();
-        assertThat(log.warnings("group=lookup", "no running consumer")).hasSize(1);
+        assertThat(store.readOffset(Q0, READ_FROM_STORE)).isEqualTo(-2);
+        assertThat(store.readOffset(Q0, READ_FROM_STORE)).isEqualTo(-2);
+        assertThat(log.warnings("group=lookup", "neither checked", "no running consumer"))
+                .hasSize(1);
+        assertThat(log.warnings(Q0.toString(), "waits", "setOffsetStore")).hasSize(2);
+    }
+
+    @Test
+    void unidentifiedConsumerStillUsesTidemarksOffsets() {
+        register(newStore(), "127.0.0.1:1");
+        PositionKey key = PositionKey.of("broker-a", "orders", GROUP, 0);
+        cluster.table.put(key, 7L);
+        assertThat(store.readOffset(Q0, READ_FROM_STORE)).isEqualTo(7);
+        store.updateOffset(Q0, 9, true);
+        store.persistAll(Set.of(Q0));
+        assertThat(cluster.table).containsEntry(key, 9L);
+    }
+
+    @Test
+    void readAfterTheConsumersShutdownFails() {
+        MQClientInstance own = register(store, "127.0.0.1:1");
+        assertThat(lookup.brokersOf(store)).isPresent();
+        own.getConsumerTable().clear();
+        assertThat(store.readOffset(Q0, READ_FROM_STORE)).isEqualTo(-2);
+    }
+
+    @Test
+    void storeWithoutAConsumerReportsThatThereIsNoOffset() {
+        assertThat(store.readOffset(Q0, READ_FROM_STORE)).isEqualTo(-1);
+    }
+
+    @Test
+    void asksTheBrokersForTheConsumersGroup() {
+        MQClientInstance own = register(store, "127.0.0.1:1");
+        assertThat(new BrokerLookup("another").brokersOf(store)).contains(new ConsumerBrokers(own, GROUP));
     }
 
     @ParameterizedTest
@@ -93,12 +131,5 @@ class BrokerLookupTest {
 
     private static OffsetStore newStore() {
         return new BillingConsumer().store(GROUP, Duration.ZERO);
-    }
-
-    private static OffsetStore wrap(OffsetStore wrapped) {
-        return (OffsetStore) Proxy.newProxyInstance(
-                OffsetStore.class.getClassLoader(),
-                new Class<?>[] {OffsetStore.class},
-                (proxy, method, arguments) -> method.invoke(wrapped, arguments));
     }
 }

@@ -46,17 +46,28 @@ class ExamplesTest {
     }
 
     @Test
-    void springExampleCommitsToTidemarkAndResumesAtItsOffset() throws Exception {
+    void springExampleMigratesARunningGroupAndResumesAtTidemarksOffset() throws Exception {
         PositionKey key = PositionKey.of(RocketMqCluster.BROKER, "purchases", "invoicing", 0);
         deployment.rocketMq().createTopic("purchases", 1);
-        List<String> purchases =
-                deployment.rocketMq().send(new MessageQueue("purchases", RocketMqCluster.BROKER, 0), 3);
+        MessageQueue queue = new MessageQueue("purchases", RocketMqCluster.BROKER, 0);
+        RocketMqCluster rocketMq = deployment.rocketMq();
+        List<String> earlier = rocketMq.send(queue, 2);
+        try (PushGroup stock = new PushGroup(rocketMq.nameServerAddress(), "invoicing", "purchases", () -> null)) {
+            stock.start("a");
+            TwinGroups.await("the group commits to the broker").until(() -> {
+                stock.rebalance(List.of(queue));
+                stock.persist();
+                return rocketMq.brokerOffset("invoicing", queue) == 2;
+            });
+            assertThat(stock.consumed().all()).containsExactlyInAnyOrderElementsOf(earlier);
+        }
+        List<String> purchases = rocketMq.send(queue, 3);
 
-        assertThat(billUntil(key, 3)).containsExactlyInAnyOrderElementsOf(purchases);
+        assertThat(billUntil(key, 5)).containsExactlyInAnyOrderElementsOf(purchases);
 
         // The broker knows nothing of this reset.
-        deployment.client().reset(List.of(new Position(key, 2)));
-        assertThat(billUntil(key, 3)).containsExactly(purchases.get(2));
+        deployment.client().reset(List.of(new Position(key, 4)));
+        assertThat(billUntil(key, 5)).containsExactly(purchases.get(2));
     }
 
     private List<String> export() throws InterruptedException {
