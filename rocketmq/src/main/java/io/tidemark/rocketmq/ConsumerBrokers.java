@@ -13,12 +13,15 @@ import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.impl.CommunicationMode;
 import org.apache.rocketmq.client.impl.MQClientAPIImpl;
+import org.apache.rocketmq.client.impl.consumer.DefaultLitePullConsumerImpl;
 import org.apache.rocketmq.client.impl.consumer.DefaultMQPullConsumerImpl;
+import org.apache.rocketmq.client.impl.consumer.DefaultMQPushConsumerImpl;
 import org.apache.rocketmq.client.impl.consumer.MQConsumerInner;
 import org.apache.rocketmq.client.impl.consumer.PullAPIWrapper;
 import org.apache.rocketmq.client.impl.consumer.PullResultExt;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.filter.ExpressionType;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -147,7 +150,7 @@ record ConsumerBrokers(MQClientInstance instance, String group) implements Broke
         return new MQClientException("interrupted while waiting for broker " + mq.getBrokerName(), cause);
     }
 
-    /** Follows {@code computePullFromWhereWithException} of RocketMQ's push and lite pull consumers. */
+    /** Follows RocketMQ's {@code computePullFromWhere}. Loads the lite pull consumer last, because 4.5 lacks it. */
     @Override
     @SuppressWarnings("deprecation") // the pull consumer is deprecated, and still in use
     public boolean startsAtEnd(MessageQueue mq) {
@@ -155,8 +158,16 @@ record ConsumerBrokers(MQClientInstance instance, String group) implements Broke
         if (consumer == null || consumer instanceof DefaultMQPullConsumerImpl) {
             return false; // a pull consumer's application chooses its own start
         }
+        ConsumeFromWhere where = consumer.consumeFromWhere();
+        if (!(consumer instanceof DefaultMQPushConsumerImpl) && consumer instanceof DefaultLitePullConsumerImpl lite) {
+            try {
+                where = lite.getDefaultLitePullConsumer().getConsumeFromWhere(); // consumeFromWhere() ignores it
+            } catch (NoSuchMethodError e) {
+                return false; // 4.6.0 has no such setting, and never starts at the end
+            }
+        }
         boolean retryTopic = mq.getTopic().startsWith(MixAll.RETRY_GROUP_TOPIC_PREFIX);
-        return switch (consumer.consumeFromWhere()) {
+        return switch (where) {
             case CONSUME_FROM_FIRST_OFFSET -> false;
             case CONSUME_FROM_TIMESTAMP -> retryTopic;
             default -> !retryTopic;

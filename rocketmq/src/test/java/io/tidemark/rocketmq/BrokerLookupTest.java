@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.rocketmq.client.ClientConfig;
+import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.store.OffsetStore;
 import org.apache.rocketmq.client.impl.MQClientManager;
+import org.apache.rocketmq.client.impl.consumer.DefaultLitePullConsumerImpl;
 import org.apache.rocketmq.client.impl.consumer.DefaultMQPushConsumerImpl;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
@@ -115,6 +117,16 @@ class BrokerLookupTest {
                 .setConsumeFromWhere(where);
         assertThat(new ConsumerBrokers(own, GROUP).startsAtEnd(new MessageQueue(topic, "broker-a", 0)))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CONSUME_FROM_LAST_OFFSET, true", "CONSUME_FROM_FIRST_OFFSET, false", "CONSUME_FROM_TIMESTAMP, false"})
+    void reportsWhetherALitePullConsumerStartsAtTheEnd(ConsumeFromWhere where, boolean expected) {
+        DefaultLitePullConsumer lite = new DefaultLitePullConsumer("lite");
+        lite.setConsumeFromWhere(where);
+        MQClientInstance instance = register(store, "127.0.0.1:1");
+        instance.registerConsumer("lite", new DefaultLitePullConsumerImpl(lite, null));
+        assertThat(new ConsumerBrokers(instance, "lite").startsAtEnd(Q0)).isEqualTo(expected);
     }
 
     private MQClientInstance register(OffsetStore used, String nameServer) {
