@@ -14,6 +14,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.message.MessageQueue;
@@ -47,6 +49,9 @@ final class ResumePolicy {
      * queue's end is recorded would skip the messages produced meanwhile.
      */
     private volatile @Nullable TidemarkException outage;
+
+    /** The time spent in failed reads since the last successful one. RocketMQ's own store would be that much further. */
+    private final AtomicLong waitedMillis = new AtomicLong();
 
     ResumePolicy(String group, ClusterOffsets cluster, Supplier<Optional<BrokerOffsets>> brokers) {
         this.group = group;
@@ -97,6 +102,8 @@ final class ResumePolicy {
             } catch (TidemarkException e) {
                 failure = e;
             }
+        } else {
+            end = endBeforeWait(broker, mq, end);
         }
         firstEnds.putIfAbsent(mq, end);
         try {
@@ -109,13 +116,30 @@ final class ResumePolicy {
         throw failure;
     }
 
+    /** Returns where a queue ended before the consumer waited for Tidemark. */
+    private long endBeforeWait(BrokerOffsets broker, MessageQueue mq, long end) {
+        long sinceMillis = System.currentTimeMillis() - waitedMillis.get();
+        try {
+            // RocketMQ 4 would find the last message of an idle queue.
+            boolean hasGrown =
+                    end > broker.start(mq) && broker.storeMillis(mq, end - 1).orElse(sinceMillis) >= sinceMillis;
+            return hasGrown ? Math.min(end, broker.offsetAt(mq, sinceMillis)) : end;
+        } catch (MQClientException e) {
+            warnUnchecked(mq, "the messages' store times", e);
+            return end;
+        }
+    }
+
     private ResumePoint choose(BrokerOffsets broker, MessageQueue mq, PositionKey key, long copy)
             throws TidemarkException, MQClientException {
         StoredOffset found;
+        long startNanos = System.nanoTime();
         try {
             found = cluster.read(key);
             outage = null;
+            waitedMillis.set(0);
         } catch (UnavailableException | OutcomeUnknownException | BusyException e) {
+            waitedMillis.addAndGet(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
             outage = e;
             if (copy == NONE) {
                 throw e;

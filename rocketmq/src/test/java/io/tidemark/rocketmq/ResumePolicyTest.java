@@ -160,13 +160,14 @@ class ResumePolicyTest {
         brokers.startsAtEnd = true;
         brokers.end = 100;
         cluster.duringRead(() -> brokers.end += 10);
+        brokers.storeMillis = offset -> offset < 100 ? 0 : Long.MAX_VALUE;
         cluster.readsFail(Rejections.unavailable());
         read();
         assertThat(store.readOffset(Q1, READ_FROM_STORE)).isEqualTo(-2);
         assertThat(brokers.end).as("end after one slow read").isEqualTo(110);
 
         cluster.readsFail(null);
-        assertThat(store.readOffset(Q1, READ_FROM_STORE)).isEqualTo(110);
+        assertThat(store.readOffset(Q1, READ_FROM_STORE)).isEqualTo(100);
     }
 
     @Test
