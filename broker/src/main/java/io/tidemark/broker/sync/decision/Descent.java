@@ -43,10 +43,11 @@ public final class Descent {
     }
 
     /**
-     * Keeps the table's unsent resets on record, even where they have left the offsets that the compared state has. Tidemark may have moved on
-     * from that state, and its progress must not undo them.
+     * Keeps the table's unsent changes on record, even where they have left the offsets that the compared state has. Tidemark may have moved on
+     * from that state, and neither its progress nor its deletes must undo them.
      */
-    public void keepUnsentResets(Collection<String> rows) {
+    public void keepUnsentChanges(Collection<String> rows) {
+        leads |= evidence.table == Evidence.Table.NEWER;
         rows.stream().mapToInt(Stamps::bucket).filter(evidence::hasUnsentReset).forEach(bucket -> {
             contested.set(bucket);
             leads = true;

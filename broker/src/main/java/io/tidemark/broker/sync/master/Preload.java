@@ -43,7 +43,7 @@ final class Preload {
                 (row, queueId, facts) -> facts.offset == null
                         ? delete(row, facts)
                         : take(row, queueId, facts.provenTo(evidence.provenOffset(row, queueId, facts.offset, 0))));
-        descent.keepUnsentResets(origin.table.names());
+        descent.keepUnsentChanges(origin.table.names());
         origin.heldAhead.clear();
         state.rows.values().stream().filter(Rows::hasHeld).forEach(row -> noteHeld(comparison, row));
         if (evidence.isTrusted()) {
