@@ -199,6 +199,12 @@ final class RocketMqBroker implements Broker {
     }
 
     @Override
+    public boolean followsOtherThan(String address) {
+        String master = controller.getSlaveSynchronize().getMasterAddr();
+        return master != null && !master.equals(address);
+    }
+
+    @Override
     public BrokerOffsets offsets() {
         return offsets;
     }

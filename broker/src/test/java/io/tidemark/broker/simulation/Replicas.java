@@ -133,6 +133,7 @@ final class Replicas {
 
     private void sendLog(SimulatedBroker master, SimulatedBroker slave) {
         if (receives(slave.host, master)) {
+            slave.masterAddress = master.address();
             int common = master.store.commonLength(slave.store);
             slave.duty.receivedMillis = common < master.store.readable ? world.millis : slave.duty.receivedMillis;
             slave.store.truncate(common);

@@ -58,6 +58,10 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     /** From when the plug-in has had the time to reconnect to Tidemark. */
     long contactMillis;
 
+    /** The master that this process last replicated from. */
+    @Nullable
+    String masterAddress;
+
     boolean hasSentNotice;
     Duty duty = new Duty(0, 0);
 
@@ -273,6 +277,11 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     @Override
     public long takeLogEnd() {
         return cut;
+    }
+
+    @Override
+    public boolean followsOtherThan(String address) {
+        return masterAddress != null && !masterAddress.equals(address);
     }
 
     @Override

@@ -165,6 +165,11 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     }
 
     @Override
+    public boolean followsOtherThan(String other) {
+        return false;
+    }
+
+    @Override
     public boolean isReplica() {
         return true;
     }

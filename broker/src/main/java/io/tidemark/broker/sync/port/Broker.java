@@ -10,6 +10,9 @@ public interface Broker {
     /** Returns the address that clients use, as host:port. */
     String address();
 
+    /** Whether this slave knows that its master has another address than this one. */
+    boolean followsOtherThan(String address);
+
     /** Returns the {@code brokerClusterName}. */
     String cluster();
 
