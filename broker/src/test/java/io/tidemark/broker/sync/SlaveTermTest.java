@@ -76,6 +76,18 @@ class SlaveTermTest extends TermFixture {
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(stored);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 1200", "2000, 1000"})
+    void messagesThatArriveLongAfterTheMastersLastWriteMayBeASuccessors(long idleMillis, long stored) {
+        tidemark.idleMillis = idleMillis;
+        slave.run(1);
+        slave.broker.end = 1_500;
+        slave.commitAndWait(ROW, 1_200);
+        slave.run(5);
+
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(stored);
+    }
+
     @Test
     void aCommitThatTidemarkIgnoresIsNotAcknowledged() {
         CommitResult result = slave.commitAndWait(ROW, 50);

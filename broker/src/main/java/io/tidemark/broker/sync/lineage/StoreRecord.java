@@ -52,6 +52,7 @@ public final class StoreRecord {
 
     private volatile long topicDeletedPosition;
     private volatile boolean ranUnmerged;
+    private volatile boolean wasSlave;
 
     private volatile long id;
     /** The number of times that the broker has saved its offsets or has stopped. It grows only after the attempt to record that. */
@@ -155,6 +156,7 @@ public final class StoreRecord {
         offsetFile.forgetIfLost();
         delayFile.forgetIfLost();
         savesAtStart = saves;
+        wasSlave = fields.containsKey("slave");
         ranUnmerged = fields.containsKey("unmerged") || !files.recordFollowsLastStart();
     }
 
@@ -215,6 +217,16 @@ public final class StoreRecord {
     /** Reports that Tidemark has the result of the merge, and a checkpoint of this master's log. */
     public void setMerged() {
         ranUnmerged = false;
+        wasSlave = false;
+    }
+
+    public void setSlave() {
+        wasSlave = true;
+    }
+
+    /** Whether this store's broker has published a lineage, and has not replicated from another master since. */
+    public boolean hasTailOf(Lineage lineage) {
+        return lineage.store == id && !wasSlave;
     }
 
     /** Whether the files have changed since this broker last saved them with the plug-in. */
@@ -325,7 +337,7 @@ public final class StoreRecord {
                 + " delayFile=" + (doubtsDelays ? NO_DIGEST : delayFile.last)
                 + " delayBackup=" + (doubtsDelays ? NO_DIGEST : delayFile.previous)
                 + " deleted=" + topicDeletedPosition
-                + (ranUnmerged ? " unmerged=1" : "")
+                + (ranUnmerged ? " unmerged=1" : "") + (wasSlave ? " slave=1" : "")
                 + (doubtsDelays || deliveries < 0 ? "" : " delivered=" + deliveries)
                 + (next == 0 ? "" : " next=" + next + " changed=" + changeTime);
         try {

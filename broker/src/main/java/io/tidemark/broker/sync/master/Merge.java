@@ -278,13 +278,10 @@ final class Merge {
 
     /** Returns as much of a slave's commit as the log proves beyond the checkpoint. */
     private long afterCheckpoint(String name, int queueId, @Nullable Long own, long offset) {
-        // Only the master that wrote the lineage knows whether it has created the topic again since.
-        boolean mayBeNewTopic = evidence.lineage.store != store.record.id()
-                && !store.log.contains(RowNames.topic(name), queueId, 1, evidence.provenPosition);
         // A slave learns of a topic's deletion late, so its commits may refer to the old topic.
         boolean mayDiffer = origin.ranDetached
                 || store.record.topicDeletedPosition() >= Math.max(1, evidence.provenPosition)
-                || mayBeNewTopic;
+                || !store.record.hasTailOf(evidence.lineage);
         long proven = clamp(name, queueId, offset, mayDiffer ? evidence.provenPosition : origin.logEnd);
         return own != null && own < offset ? Math.max(own, proven) : proven;
     }

@@ -147,9 +147,8 @@ final class SlaveQueries {
             if (stored != null && evidence.log != Evidence.Log.UNCLAIMED && (own == null || !isHeld)) {
                 Facts facts =
                         new Comparison(evidence, standby.witness).facts(query.row, query.queueId, own, stored, false);
-                taken = Decision.of(
-                                facts.provenTo(evidence.provenOffset(query.row, query.queueId, stored, Long.MAX_VALUE)))
-                        .offset();
+                Long proven = evidence.provenOffset(query.row, query.queueId, stored, standby.provenEnd(evidence));
+                taken = Decision.of(facts.provenTo(proven)).offset();
             }
             if (isHeld && Objects.equals(stored, taken == null ? own : taken)) {
                 standby.witness.servedReset(query.row, query.queueId, evidence.lineage);

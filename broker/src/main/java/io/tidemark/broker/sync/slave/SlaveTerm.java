@@ -63,9 +63,6 @@ public final class SlaveTerm extends Term {
 
     private @Nullable Claim claim;
 
-    /** The end of this slave's log when it first saw the claim's token. */
-    private long logEndAtClaim;
-
     private long polledNanos;
     private long claimChangedNanos;
     private long checkedNanos;
@@ -80,6 +77,7 @@ public final class SlaveTerm extends Term {
         this.queries = new SlaveQueries(context.store, context.notices, standby, served);
         this.copies = new MasterCopies(context.store, context.control, context.environment, context.logger, standby);
         this.checkedNanos = context.environment.nanos();
+        context.store.record.setSlave();
     }
 
     @Override
@@ -142,7 +140,7 @@ public final class SlaveTerm extends Term {
     @Override
     public long step() {
         takeCommits();
-        standby.sampleLog();
+        standby.sampleLog(claim, polledNanos);
         if (copies.isBlank()) {
             // The log can prove a state at any time, and the first commit must find the table related to it.
             copies.relate();
@@ -215,7 +213,6 @@ public final class SlaveTerm extends Term {
         Claim current = tidemark.describeClaim();
         boolean written = before != null && (current.token != before.token || current.sequence != before.sequence);
         if (before == null || current.token != before.token) {
-            logEndAtClaim = context.store.log.end();
             copies.claimed(before == null ? Lineage.EMPTY : Lineage.parse(before.lineage));
         }
         if (before != null) {
@@ -268,11 +265,9 @@ public final class SlaveTerm extends Term {
         if (evidence.lineage.topicDeletedPosition > 0) {
             dropCommitsOfOldMessages(evidence.lineage.topicDeletedPosition);
         }
-        if (context.store.log.end() == logEndAtClaim) {
-            // Nothing has come from the claim's holder, whose log may have other messages after its checkpoint.
-            commits.forEach((row, positions) -> positions.replaceAll((queueId, offset) ->
-                    context.store.log.clamp(RowNames.topic(row), queueId, offset, evidence.provenPosition)));
-        }
+        long provenEnd = standby.provenEnd(evidence);
+        commits.forEach((row, positions) -> positions.replaceAll(
+                (queueId, offset) -> context.store.log.clamp(RowNames.topic(row), queueId, offset, provenEnd)));
         List<Row> rows = new ArrayList<>();
         commits.forEach((row, positions) -> rows.add(Rows.of(row, false, positions)));
         while (!rows.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.term;
 
+import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.lineage.Checkpoint;
@@ -72,6 +73,9 @@ public final class Standby {
 
     /** A time after which the log has still grown, so its master was alive. */
     private long grewNanos;
+
+    /** The token of the master that the end of the log has come from; 0 if that is unknown. */
+    private long tailToken;
 
     /** The newest change's token at the slave's last copy; empty once a state is known to be later than that copy. */
     private OptionalLong tokenAtCopy = OptionalLong.empty();
@@ -159,14 +163,26 @@ public final class Standby {
         return newestClaim;
     }
 
-    /** Notes whether the log has grown since the last call. */
-    public synchronized void sampleLog() {
+    /** Notes whether the log has grown, and from which master. A successor has another address, or has needed the time to restart. */
+    public synchronized void sampleLog(@Nullable Claim claim, long readNanos) {
         long end = store.log.end();
+        if (claim == null || store.broker.followsOtherThan(claim.owner)) {
+            tailToken = 0;
+        } else if (end != sampledEnd) {
+            long idleMillis = claim.idleMillis + TimeUnit.NANOSECONDS.toMillis(environment.nanos() - readNanos);
+            tailToken = idleMillis < RESTART_MILLIS_MIN ? claim.token : 0;
+        }
         if (end > sampledEnd && !store.log.growsInElections()) {
             grewNanos = sampledNanos;
         }
         sampledEnd = end;
         sampledNanos = environment.nanos();
+    }
+
+    /** Returns the position up to which the log is known to be that of the claim's holder. */
+    public synchronized long provenEnd(Evidence evidence) {
+        boolean hasTail = tailToken != 0 && tailToken == evidence.claim.token && store.log.end() == sampledEnd;
+        return hasTail ? sampledEnd : evidence.provenPosition;
     }
 
     /** Returns for how long, at least, the claim's holder went on replicating after its last write to Tidemark. May be negative. */

@@ -9,6 +9,7 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.sync.term.ServedOffsets;
+import io.tidemark.broker.wire.Claim;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +37,10 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:22 replaced      | 100  | 200    | -             | 100 stamp forks sent declined
             SAME      | 3:30               |      | 0      | -             | -1 own forks sent
             SAME      | 2:19 same          | 100  | 950    | -             | 100 forks sent
-            SAME      | 2:19 same          | 100  | 1500   | unseen        | 1000 sent outdated
-            SAME      | 3:30 same detached | 100  | 950    | unseen        | 900 sent outdated declined
-            SAME      | 2:19 same          | 1200 | 1500   | unseen        | 1200 sent outdated
+            SAME      | 2:19 same          | 100  | 1500   | unseen writer | 1000 sent outdated
+            SAME      | 2:19 same          | 100  | 1500   | unseen        | 900 sent outdated declined
+            SAME      | 3:30 same detached | 100  | 950    | unseen writer | 900 sent outdated declined
+            SAME      | 2:19 same          | 1200 | 1500   | unseen writer | 1200 sent outdated
             SAME      | 2:19 same          | 200  | 100    | unseen        | 100 stamp outdated rewound
             SAME      | 2:19               | 100  | 150    | moved         | 150 outdated
             SAME      | 2:19               | 100  | 200    | moved         | 150 forks sent outdated
@@ -84,7 +86,12 @@ class MergeRulesTest extends RulesFixture {
         if (own != null) {
             broker.commit(ROW, 0, own);
         }
-        Evidence evidence = evidence(claim(relation), table);
+        Claim claim = claim(relation);
+        if (how.contains("writer")) {
+            String store = Long.toString(context.store.record.id(), Character.MAX_RADIX);
+            claim = claim.with(claim.lineage.replace("store=1:", "store=" + store + ":"), claim.logPosition);
+        }
+        Evidence evidence = evidence(claim, table);
         context.store.mark.replace(context.store.mark.read(), evidence.own);
         Origin origin = new Origin(context.store, broker.end, () -> {});
         broker.end = 2_000;
