@@ -18,12 +18,21 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of a broker's store. Must be created before the broker starts its store. */
 final class RocketMqFiles implements StoreFiles {
-    /** The record has a fixed size within one sector, so that it can be overwritten in place. */
+    /** Both lines of the file have this size. They fill one sector, so that they can be overwritten in place. */
     private static final int RECORD_BYTES = 256;
 
     /** A level and its offset. No other key of the delay file is a number. */
     private static final Pattern LEVEL = Pattern.compile("[{,]\\s*\"?\\d+\"?\\s*:\\s*(\\d{1,15})");
 
+    /** The line after the record: the name of the last start, and the time of the write in milliseconds. */
+    private static final Pattern START = Pattern.compile("lock=(\\d{1,18}) written=(\\d{1,18})");
+
+    /** Archives keep file times only in seconds. */
+    private static final long PRECISION_MILLIS = 1_100;
+
+    private final File lock;
+    private final long previousStart;
+    private final boolean hasUnrecordedStart;
     private final Path record;
     private final SavedFile offsetFile;
     private final ConfigFile delayFile;
@@ -76,24 +85,41 @@ final class RocketMqFiles implements StoreFiles {
      */
     RocketMqFiles(Path storeDirectory, @Nullable Path offsetFile, Path delayFile, LogBeforeFiles log)
             throws IOException {
-        File lock = storeDirectory.resolve("lock").toFile();
+        this.lock = storeDirectory.resolve("lock").toFile();
+        this.previousStart = LockFile.digest(lock);
         this.record = storeDirectory.resolve("tidemark.started");
         this.offsetFile = offsetFile == null ? new LockFile(lock) : new ConfigFile(offsetFile, log::coversOffsets);
         this.delayFile = new ConfigFile(delayFile, log::flush);
         this.standbyFile = new StandbyFile(storeDirectory);
-        this.recordAtStart = readRecord(record);
+        this.recordAtStart = readLine(record, 0);
+        this.hasUnrecordedStart = namesOtherStart(record, lock);
         // The lock file is created when the store is loaded, but stays empty until the first start.
         this.recordFollowsLastStart =
                 lock.length() == 0 || lock.lastModified() <= record.toFile().lastModified();
     }
 
-    private static String readRecord(Path file) throws IOException {
+    /** A plain copy of the store changes the lock's time too. But it also changes the record's, to about the same time. */
+    private static boolean namesOtherStart(Path record, File lock) throws IOException {
+        Matcher start = START.matcher(readLine(record, 1));
+        long recordMillis = record.toFile().lastModified();
+        return start.lookingAt()
+                && lock.length() > 0
+                && Long.parseLong(start.group(1)) != LockFile.digest(lock)
+                && Math.abs(recordMillis - Long.parseLong(start.group(2))) <= PRECISION_MILLIS
+                && Math.abs(recordMillis - lock.lastModified()) > PRECISION_MILLIS;
+    }
+
+    private static String padded(String line) {
+        return String.format("%-" + (RECORD_BYTES - 1) + "s\n", line);
+    }
+
+    private static String readLine(Path file, long index) throws IOException {
         if (!Files.exists(file)) {
             return "";
         }
         try (FileChannel channel = FileChannel.open(file)) {
             ByteBuffer bytes = ByteBuffer.allocate(RECORD_BYTES);
-            return new String(bytes.array(), 0, Math.max(0, channel.read(bytes)), UTF_8);
+            return new String(bytes.array(), 0, Math.max(0, channel.read(bytes, index * RECORD_BYTES)), UTF_8);
         }
     }
 
@@ -141,9 +167,20 @@ final class RocketMqFiles implements StoreFiles {
     }
 
     @Override
+    public boolean hasUnrecordedStart() {
+        return hasUnrecordedStart;
+    }
+
+    @Override
+    public boolean isLocked() {
+        return LockFile.digest(lock) != previousStart;
+    }
+
+    @Override
     public void writeRecord(String text) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(record.toFile(), "rw")) {
-            file.write(String.format("%-" + (RECORD_BYTES - 1) + "s\n", text).getBytes(UTF_8));
+            String start = "lock=" + LockFile.digest(lock) + " written=" + System.currentTimeMillis();
+            file.write((padded(text) + padded(start)).getBytes(UTF_8));
             file.getFD().sync();
         }
     }

@@ -430,7 +430,10 @@ public final class Replicator {
 
     /** Records the saves that have ended. Waits for the disk. Returns the next pause in milliseconds. */
     public long recordSaves() {
-        if (started) {
+        // A start that ends before it has a role must not pass for one without the plug-in.
+        if (started
+                || (context.store.record.source() == StoreRecord.Source.RECORDED
+                        && context.store.broker.files().isLocked())) {
             context.store.record.update();
         }
         return POLL_MILLIS;

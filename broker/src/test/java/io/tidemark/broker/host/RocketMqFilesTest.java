@@ -57,6 +57,17 @@ class RocketMqFilesTest {
     }
 
     @Test
+    void theStoreIsLockedOnceTheLockHasBeenWrittenAgain() throws IOException {
+        Path lock = Files.writeString(store.resolve("lock"), "lock");
+        Files.setLastModifiedTime(lock, FileTime.from(Instant.now().minusSeconds(60)));
+        RocketMqFiles files = start();
+        assertThat(files.isLocked()).isFalse();
+
+        Files.writeString(lock, "lock");
+        assertThat(files.isLocked()).isTrue();
+    }
+
+    @Test
     void anEditWhileTheBrokerRunsIsNoSave() throws IOException {
         saveAsBroker("{}");
         RocketMqFiles files = start();

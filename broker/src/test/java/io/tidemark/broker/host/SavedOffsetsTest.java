@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +136,29 @@ class SavedOffsetsTest implements PluginLog {
         assertThat(new Run().record.isEdited()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "a crash, -3600, 0, false",
+        "a start without the jar, 60, 0, true",
+        "such a start with a clock that is behind, -7200, 0, true",
+        "a slow copy without file times, 600, 60, false",
+        "an immediate copy without file times, 1, 0, false"
+    })
+    void theTimeOfTheLockShowsAStartWithoutTheJar(
+            String event, long lockSeconds, long recordSeconds, boolean distrusted) throws IOException {
+        Instant started = Instant.now().minusSeconds(3_600);
+        Path lock = Files.setLastModifiedTime(Files.writeString(store.resolve("lock"), "lock"), FileTime.from(started));
+        new Run().save(40);
+        Path record = store.resolve("tidemark.started");
+        Instant written = Files.getLastModifiedTime(record).toInstant();
+        Files.setLastModifiedTime(record, FileTime.from(written.plusSeconds(recordSeconds)));
+        if (!event.equals("a crash")) {
+            Files.setLastModifiedTime(lock, FileTime.from(written.plusSeconds(lockSeconds)));
+        }
+
+        assertThat(new Run().record.isEdited()).as(event).isEqualTo(distrusted);
+    }
+
     @Test
     void anEditOfASaveThatWasNeverPolledWins() throws IOException {
         new Run().save(40).save(7_070);
@@ -168,7 +192,7 @@ class SavedOffsetsTest implements PluginLog {
     }
 
     private String recordText() throws IOException {
-        return Files.readString(store.resolve("tidemark.started")).trim();
+        return Files.readAllLines(store.resolve("tidemark.started")).get(0).trim();
     }
 
     private void saveDelays(long offset) throws IOException {

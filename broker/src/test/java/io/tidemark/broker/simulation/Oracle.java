@@ -163,7 +163,7 @@ final class Oracle {
                 > start.queue().size();
         Move.Kind kind =
                 corrected ? Move.Kind.CORRECTION : broker.isSlave() ? Move.Kind.COMMIT_ON_SLAVE : Move.Kind.COMMIT;
-        resets.movedOn(broker, start.position(), Math.max(offset, start.own()));
+        resets.movedOn(broker, start.position());
         Move move = move(broker.tables, broker.store, start.position(), kind, offset);
         protection.moved(broker, start.position(), move);
         if (offset > start.own() && offset >= highestOffset(start.position())) {
@@ -174,7 +174,7 @@ final class Oracle {
 
     /** Records a reset at a broker, or a delete if {@code offset} is null, and gives it to the twin. */
     void reset(SimulatedBroker broker, Position position, @Nullable Long offset) {
-        resets.movedOn(broker, position, offset);
+        resets.movedOn(broker, position);
         protection.moved(broker, position, reset(broker.tables, broker.store, position, offset));
     }
 

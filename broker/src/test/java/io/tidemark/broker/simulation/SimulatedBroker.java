@@ -103,6 +103,8 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.plugin = host.jar != Host.Jar.CURRENT && !observes
                 ? null
                 : new Replicator(this, this::connect, ATTACH_TIMEOUT_MILLIS, mode, environment, environment);
+        store.startedWithoutJar |= plugin == null;
+        store.replaced |= host.jar == Host.Jar.NONE && !startedEmpty;
         store.ranWithoutTidemark |= plugin == null;
         tables.ancestry.era = plugin == null || store.replaced ? Ancestry.FOREIGN : tables.ancestry.era;
         store.recordFollowsLastStart = hasReleasedJar && !ranWithoutPlugin;

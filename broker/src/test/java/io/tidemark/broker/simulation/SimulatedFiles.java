@@ -99,6 +99,16 @@ final class SimulatedFiles implements StoreFiles {
     }
 
     @Override
+    public boolean hasUnrecordedStart() {
+        return atStart.startedWithoutJar;
+    }
+
+    @Override
+    public boolean isLocked() {
+        return true;
+    }
+
+    @Override
     public boolean recordFollowsLastStart() {
         return atStart.recordFollowsLastStart;
     }
@@ -106,6 +116,7 @@ final class SimulatedFiles implements StoreFiles {
     @Override
     public void writeRecord(String text) {
         store.record = text;
+        store.startedWithoutJar = false;
         store.recordFollowsLastStart = true;
     }
 }

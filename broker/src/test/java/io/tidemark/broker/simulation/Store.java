@@ -26,7 +26,7 @@ final class Store {
     @Nullable
     Delays delayBackup;
 
-    /** Whether an operator has replaced a part of this store since the broker last saved its offsets. */
+    /** Whether an operator has replaced a part of this store, or has started it without the jar, since the broker last saved its offsets. */
     boolean replaced;
 
     /** The digest of the file as a broker last saved it. */
@@ -43,6 +43,8 @@ final class Store {
 
     String record = "";
     boolean recordFollowsLastStart = true;
+    /** Whether a broker without the current jar has started since the record was written. */
+    boolean startedWithoutJar;
 
     /**
      * Whether the store has had a master that had no time or no way to write to Tidemark, or any broker without the current jar, since
@@ -62,6 +64,7 @@ final class Store {
         copy.savedDelays = savedDelays;
         copy.standbyFile.set(standbyFile.read());
         copy.record = record;
+        copy.startedWithoutJar = startedWithoutJar;
         copy.recordFollowsLastStart = recordFollowsLastStart;
         copy.ranWithoutTidemark = ranWithoutTidemark;
         return copy;

@@ -222,10 +222,8 @@ final class TidemarkResets {
     }
 
     /** Records that a consumer or an operator is about to move a position. The resets that come before that are over. */
-    void movedOn(SimulatedBroker broker, Position position, @Nullable Long offset) {
-        boolean withoutPlugin = broker.isMaster()
-                && broker.host.jar == Host.Jar.NONE
-                && !Objects.equals(offset, Tables.get(broker.tables.own, position));
+    void movedOn(SimulatedBroker broker, Position position) {
+        boolean withoutPlugin = broker.isMaster() && broker.host.jar == Host.Jar.NONE;
         for (Reset reset : of(position)) {
             if (hasArrived(reset, broker) || withoutPlugin) {
                 reset.answered = true;

@@ -52,6 +52,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     volatile boolean hasLocalPopRecords;
     volatile boolean hasFailedWrites;
     volatile String record = "";
+    volatile boolean locked;
     volatile long fileDigest = MISSING;
     volatile boolean saves;
     volatile boolean usesRocksDb;
@@ -237,6 +238,16 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     @Override
     public String record() {
         return record;
+    }
+
+    @Override
+    public boolean hasUnrecordedStart() {
+        return false;
+    }
+
+    @Override
+    public boolean isLocked() {
+        return locked;
     }
 
     @Override

@@ -72,6 +72,21 @@ class ReplicatorTest {
         assertThat(log.errors).isEmpty();
     }
 
+    @Test
+    void aStartIsRecordedOnceItHasLockedTheStoreEvenWithoutARole() {
+        String earlier = "version=1 id=1 saves=0 mark=0 file=%d backup=0 delayFile=0 delayBackup=0 deleted=0 earlier=1"
+                .formatted(broker.fileDigest);
+        broker.record = earlier;
+        Replicator replicator =
+                new Replicator(broker, tidemark::connect, 60_000, Mode.FULL, new SystemEnvironment(log), log);
+        replicator.recordSaves();
+        assertThat(broker.record).isEqualTo(earlier);
+
+        broker.locked = true;
+        replicator.recordSaves();
+        assertThat(broker.record).isNotEqualTo(earlier).contains(" id=1 ");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void delayedMessagesAreReleasedWhenTheTimerFails(boolean strict) {

@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.safety;
 
 import static io.tidemark.scenarios.safety.Repeats.AS_STOCK;
+import static io.tidemark.scenarios.safety.Repeats.NONE;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 
@@ -8,9 +9,13 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** An operator changes the offset file of a stopped broker, to make a group read messages again. */
+/** An operator changes a stopped broker's files, or uses them without the plug-in. */
 final class ReplacedFiles {
 
     private ReplacedFiles() {}
@@ -33,7 +38,54 @@ final class ReplacedFiles {
                         AS_STOCK,
                         ReplacedFiles::putBackLatest),
                 new SafetyScenario(
-                        "edited-file", "the offset file is edited after a kill", AS_STOCK, ReplacedFiles::edit));
+                        "edited-file", "the offset file is edited after a kill", AS_STOCK, ReplacedFiles::edit),
+                new SafetyScenario(
+                        "idle-without-jar",
+                        "a kill loses a reset, and a run without the jar leaves the files as they are",
+                        NONE,
+                        ReplacedFiles::runWithoutJar),
+                new SafetyScenario(
+                        "plain-copy",
+                        "after a kill, the store's files get new times, as in a plain copy",
+                        NONE,
+                        ReplacedFiles::loseTimes));
+    }
+
+    /** Restarts the broker so that it saves no further offsets by itself. */
+    private static Broker beginWithoutSaves(Trial trial, long consumed) throws Exception {
+        Broker broker = trial.begin(consumed);
+        broker.stop();
+        broker.set("flushConsumerOffsetInterval", 3_600_000);
+        broker.start();
+        // RocketMQ's first save comes after a fixed 10 s.
+        Thread.sleep(11_000);
+        return broker;
+    }
+
+    private static Received runWithoutJar(Trial trial) throws Exception {
+        Broker broker = beginWithoutSaves(trial, LATE);
+        broker.admin().resetByTime(trial.side().topic(), trial.side().group(), 1);
+        trial.awaitInTidemark(broker, 0);
+        trial.letPublish(broker);
+        broker.kill();
+        trial.withPlugin(broker::removePlugin);
+        broker.start();
+        broker.kill();
+        trial.withPlugin(broker::installPlugin);
+        return replay(trial, broker);
+    }
+
+    private static Received loseTimes(Trial trial) throws Exception {
+        Broker broker = beginWithoutSaves(trial, EARLY);
+        trial.advance(broker, LATE);
+        broker.kill();
+        try (Stream<Path> files = Files.walk(broker.store())) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+            }
+        }
+        broker.start();
+        return trial.finish(broker);
     }
 
     private static Received putBack(Trial trial, boolean killed) throws Exception {

@@ -145,7 +145,10 @@ public final class StoreRecord {
             boolean savedOffsets = isAnnounced || isLastRecordedFile(fields.get("changed"));
             doubtsDelays = !recognizesDelays(fields.getOrDefault("delivered", Long.MAX_VALUE));
             delaysReplaced = doubtsDelays && (savedOffsets || files.savedDeliveries() > 0);
-            edited = !savedOffsets || doubtsDelays || MarkRow.get(loaded.get(TableMark.ROW), MarkRow.MARK) < savedMark;
+            edited = !savedOffsets
+                    || files.hasUnrecordedStart()
+                    || doubtsDelays
+                    || MarkRow.get(loaded.get(TableMark.ROW), MarkRow.MARK) < savedMark;
             source = edited ? Source.UNKNOWN : Source.RECORDED;
         }
         if (source != Source.RECORDED) {
@@ -229,7 +232,7 @@ public final class StoreRecord {
         return lineage.store == id && !wasSlave;
     }
 
-    /** Whether the files have changed since this broker last saved them with the plug-in. */
+    /** Whether the files have changed, or have been used without the plug-in, since this broker last saved them with the plug-in. */
     public boolean isEdited() {
         return edited;
     }

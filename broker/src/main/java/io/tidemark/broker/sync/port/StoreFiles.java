@@ -22,6 +22,12 @@ public interface StoreFiles {
     /** Whether the record was written after the broker's previous start. Compares file times. */
     boolean recordFollowsLastStart();
 
+    /** Whether a start is known to have followed the record. A copy of the store that lacks the file times does not show that. */
+    boolean hasUnrecordedStart();
+
+    /** Whether this process has locked the store. Thread-safe. */
+    boolean isLocked();
+
     /** Returns the file that keeps a slave's standby state. Another thread may use it. */
     JournalFile standbyFile();
 
