@@ -8,8 +8,6 @@ enum Exemption {
     TWIN_PASSED_MESSAGE(1),
     /** The twin avoids duplicates only by skipping: it has no offset, or one from before the messages. Ends with a commit. */
     TWIN_SKIPS(1),
-    /** A broker without offsets cannot know that its log's lost tail held a retry. Ends with the next consumer. */
-    LOST_RETRY_WITHOUT_OFFSET(1),
     /**
      * RocketMQ has saved or copied an offset, and then lost or deleted its messages. What such an offset skips depends on when
      * the timer fired, on stock too. Ends with a commit on a master.

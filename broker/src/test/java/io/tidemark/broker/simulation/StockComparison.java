@@ -105,9 +105,6 @@ final class StockComparison {
         if (lacksReset(twin, state)) {
             return Exemption.TWIN_LOST_RESET;
         }
-        if (state.retry != null && twin.offset() == null) {
-            return Exemption.LOST_RETRY_WITHOUT_OFFSET;
-        }
         if (isStray(start)) {
             return Exemption.OFFSET_OUTLIVED_LOG;
         }

@@ -125,7 +125,7 @@ class EvidenceTest extends RulesFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"SAME, 0,", "SAME, 1000, 950", "SHORT, 1000, 500", "OTHER, 1000,"})
+    @CsvSource({"SAME, 0,", "SAME, 1000, 950", "SHORT, 1000,", "OTHER, 1000,"})
     void anOffsetIsProvenUpToItsCheckpoint(Evidence.Log relation, long dependency, @Nullable Long proven) {
         assertThat(evidence(claim(relation), "2:19").provenOffset(ROW, 0, 950, dependency))
                 .isEqualTo(proven);

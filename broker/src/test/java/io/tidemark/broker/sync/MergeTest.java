@@ -108,7 +108,7 @@ class MergeTest extends TermFixture {
     }
 
     @Test
-    void emptySlaveTakesTidemarksOffsetsUpToTheLogDivergence() {
+    void anEmptySlaveTakesNoOffsetThatMayDependOnTheTailThatItLacks() {
         publishWithoutSlave(1_900);
         FakeBroker promoted = new FakeBroker();
         promoted.divergesAfter = 1_000;
@@ -118,8 +118,7 @@ class MergeTest extends TermFixture {
         tidemark.down = false;
         second.run(1);
 
-        assertThat(promoted.offset(ROW, 0)).isEqualTo(1_000);
-        assertThat(tidemark.offset(ROW, 0)).isEqualTo(1_000);
+        assertThat(promoted.table).doesNotContainKey(ROW);
         assertThat(tidemark.notices).containsExactly("short-log");
     }
 

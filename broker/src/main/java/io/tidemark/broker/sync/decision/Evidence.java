@@ -111,7 +111,6 @@ public final class Evidence {
         facts = Facts.NONE
                 .with(Fact.UNCLAIMED, log == Log.UNCLAIMED)
                 .with(Fact.SAME_LOG, log == Log.SAME)
-                .with(Fact.OTHER_LOG, log == Log.OTHER)
                 .with(Fact.USABLE, trusted && !relation.lacksPopRecords)
                 .with(Fact.MERGED, merged)
                 .with(Fact.ANCESTOR, table == Table.OLDER)
@@ -191,24 +190,19 @@ public final class Evidence {
     }
 
     /**
-     * Returns Tidemark's offset as far as this log proves it, or null.
+     * Returns Tidemark's offset if this log proves it, or null.
      *
      * @param dependency a log position that the offset may depend on although the lineage does not say so, or 0
      */
     public @Nullable Long provenOffset(String row, int queueId, long stored, long dependency) {
-        if (log == Log.OTHER || uncopied.contains(row)) {
+        if ((log != Log.SAME && log != Log.UNCLAIMED) || uncopied.contains(row)) {
             return null;
         }
         String topic = RowNames.topic(row);
-        boolean isShort = log == Log.SHORT;
         // A queue that was empty at the checkpoint may belong to a topic that has been created again since.
-        boolean mayExtend =
-                !isShort && dependency > provenPosition && messages.contains(topic, queueId, 1, provenPosition);
-        if (messages.contains(topic, queueId, stored, mayExtend ? dependency : provenPosition)) {
-            return stored;
-        }
-        // On a complete log, an offset beyond its queue belongs to a topic that has been deleted and created again.
-        return isShort ? messages.clamp(topic, queueId, stored, provenPosition) : null;
+        boolean mayExtend = dependency > provenPosition && messages.contains(topic, queueId, 1, provenPosition);
+        // So does an offset beyond its queue.
+        return messages.contains(topic, queueId, stored, mayExtend ? dependency : provenPosition) ? stored : null;
     }
 
     /** Returns Tidemark's delay offsets as far as they are proven. Only a replaced file moves them back, so the higher one is later. */

@@ -5,7 +5,6 @@ public enum Fact {
     // The log.
     UNCLAIMED,
     SAME_LOG,
-    OTHER_LOG,
 
     // The table.
     USABLE,

@@ -12,7 +12,6 @@ import static io.tidemark.broker.sync.decision.Fact.MERGED;
 import static io.tidemark.broker.sync.decision.Fact.MISSING;
 import static io.tidemark.broker.sync.decision.Fact.MOVED;
 import static io.tidemark.broker.sync.decision.Fact.OBSERVER;
-import static io.tidemark.broker.sync.decision.Fact.OTHER_LOG;
 import static io.tidemark.broker.sync.decision.Fact.OVERFLOWED;
 import static io.tidemark.broker.sync.decision.Fact.RESETS_INCLUDED;
 import static io.tidemark.broker.sync.decision.Fact.RETRY;
@@ -56,7 +55,7 @@ public enum Rule {
     IMPORT(Difference.BEHIND, all(MISSING, UNCLAIMED), MERGED),
     WITNESSED_PROGRESS(Difference.BEHIND, all(HIGHER, SAW_CHANGE)),
     PROGRESS(Difference.BEHIND, all(HIGHER, SAME_LOG, USABLE, RESETS_INCLUDED)),
-    FILL(Difference.BEHIND, all(MISSING, BLANK), UNCLAIMED, OTHER_LOG),
+    FILL(Difference.BEHIND, all(MISSING, BLANK, SAME_LOG)),
     UNORDERED(Difference.DOUBT, all(HIGHER)),
 
     // Tidemark's offset is lower, or it lacks the row.
