@@ -98,11 +98,6 @@ final class RocketMqBroker implements Broker {
         }
     }
 
-    @Override
-    public boolean isReplica() {
-        return controllerMode || dledger != null || hasSlaveRole();
-    }
-
     private boolean hasSlaveRole() {
         return controller.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE;
     }

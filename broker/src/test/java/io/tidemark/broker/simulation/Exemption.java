@@ -17,7 +17,7 @@ enum Exemption {
     TWIN_LOST_REWIND(1),
     /** A slave's twin has kept a row only because its master's twin had lost that row in a crash. Ends with a commit. */
     TWIN_MISSED_COPY(1),
-    /** A jar or nodes without lineages give the guarantees of their release. Ends with a commit after the upgrade. */
+    /** A jar without lineages gives the guarantees of its release. Ends with a commit after the upgrade. */
     OLDER_RELEASE(1),
     /** A reset made in Tidemark has had no time or no way to reach the broker. Ends half a second after it has both. */
     RESET_IN_TRANSIT(1),

@@ -44,7 +44,7 @@ final class NoticeRules {
             case "stalled-slave" -> world.replicas.hasJustStalled();
             case "short-log" -> unrelated || duty.obstacle != null || mayDeclineSlaveCommit(broker);
             case "other-log" -> unrelated || duty.obstacle != null;
-            case "replaced-file", "foreign-offsets", "name-clash" -> unrelated;
+            case "old-format", "replaced-file", "foreign-offsets", "name-clash" -> unrelated;
             case "diverged" -> unrelated || forked || (world.oracle.hasSeenRewind() && keepsSlaveCommit(broker));
             case "dropped-changes" ->
                 !world.oracle.resets.isEmpty()

@@ -50,7 +50,7 @@ final class Protection {
     private boolean clashes;
     private boolean clashesInBackup;
 
-    /** The logical time until which Tidemark may have had offsets without a lineage; -1 if it never had. */
+    /** The logical time until which Tidemark may have had offsets from a jar without lineages; -1 if it never had. */
     private int olderReleaseUntil = -1;
 
     Protection(World world) {
@@ -201,7 +201,7 @@ final class Protection {
             SavedStandby.started(world, broker);
         }
         clashes |= broker.host.equals(world.otherHost) && broker.host.jar != Host.Jar.NONE;
-        if (broker.host.jar == Host.Jar.RELEASED || world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES) {
+        if (broker.host.jar == Host.Jar.RELEASED) {
             olderReleaseUntil = Integer.MAX_VALUE;
         }
         duty.obstacle = obstacle(broker);

@@ -287,11 +287,6 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     }
 
     @Override
-    public boolean isReplica() {
-        return world.setup.replication() != Setup.Replication.NONE;
-    }
-
-    @Override
     public boolean hasLocalPopRecords() {
         return false;
     }

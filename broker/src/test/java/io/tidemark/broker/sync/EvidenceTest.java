@@ -64,18 +64,14 @@ class EvidenceTest extends RulesFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
-            log end | table         | log   | takes    | proven
-            1000    | 5:19          | SAME  | all      | 900
-            900     | 5:20          | SAME  | higher   | 900
-            1000    | 5:21          | SAME  | higher   | 900
-            1000    | 5:22          | SAME  | none     | 900
-            1000    | 5:19 detached | SAME  | none     | 900
-            1000    | 0:0 lost      | SAME  | missing  | 900
-            899     | 5:19          | SHORT | none     | 899
-            0       | 5:19          | OTHER | none     | 0
+            log end | table    | log
+            1000    | 5:19     | UNKNOWN
+            900     | 5:20     | UNKNOWN
+            1000    | 0:0 lost | UNKNOWN
+            899     | 5:19     | UNKNOWN
+            0       | 5:19     | OTHER
             """)
-    void comparesLengthsAndMarksWithoutALineage(
-            long end, String table, Evidence.Log relation, String takes, long proven) {
+    void takesNothingWithoutALineage(long end, String table, Evidence.Log relation) {
         broker.end = end;
         Evidence evidence = evidence(claim(1, 20, ""), table);
 
@@ -86,17 +82,15 @@ class EvidenceTest extends RulesFixture {
                         evidence.onLower().isTaken(),
                         takesHigher,
                         evidence.onMissing().isTaken()))
-                .containsExactly(takes.equals("all"), takes.matches("all|higher"), !takes.equals("none"));
-        assertThat(evidence.provenPosition).isEqualTo(proven);
-        assertThat(evidence.isComplete()).isEqualTo(relation == Evidence.Log.SAME);
+                .containsOnly(false);
     }
 
     @Test
     void localPopRecordsOutweighWhatASlaveHasSeen() {
-        broker.hasLocalPopRecords = true;
-
-        Evidence evidence = evidence(claim(1, 20, ""), "5:19");
+        String lineage = claim(Evidence.Log.SAME).lineage.replace("pop=0", "pop=1");
+        Evidence evidence = evidence(claim(1, 20, lineage), "2:19");
         Witness witness = new Witness();
+        witness.follow(evidence.lineage);
         witness.changed(null, row(ROW, 2, false), false);
 
         assertThat(Decision.of(new Comparison(evidence, witness).facts(ROW, 0, 1L, 2L, false))

@@ -171,11 +171,6 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     }
 
     @Override
-    public boolean isReplica() {
-        return true;
-    }
-
-    @Override
     public boolean hasFailedWrites() {
         return hasFailedWrites;
     }

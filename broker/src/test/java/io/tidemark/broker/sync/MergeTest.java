@@ -2,9 +2,11 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Status;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -240,9 +242,39 @@ class MergeTest extends TermFixture {
     }
 
     @Test
-    void nodesWithoutLineagesStillRestoreTheLatestOffset() {
+    void withoutALineageTheBrokerKeepsItsOffsetsAndReportsThat() {
         tidemark.keepsLineages = false;
-        assertThat(start(staleCopyBefore(500)).query()).isEqualTo(500);
+        assertThat(start(staleCopyBefore(500)).query()).isEqualTo(100);
+        assertThat(tidemark.notices).containsExactly("old-format");
+    }
+
+    @Test
+    void withoutALineageAMasterForecastsNoProtectionUntilTheLevelIsRaised() {
+        tidemark.keepsLineages = false;
+        Running master = start(staleCopyBefore(500));
+        assertThat(forecastKind(master.run(2))).isEqualTo("old-format");
+
+        tidemark.keepsLineages = true;
+        assertThat(forecastKind(master.run(2))).isEmpty();
+    }
+
+    private static String forecastKind(Running master) {
+        Rehearsal rehearsal = new Rehearsal(master.broker.log(), List.of());
+        master.term.saving();
+        master.term.rehearse(rehearsal);
+        return rehearsal.forecast(master.broker.role, 0).kind;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withoutALineageAResetMadeInTidemarkOutlastsACrash(boolean wasReceived) {
+        tidemark.keepsLineages = false;
+        FakeBroker stale = staleCopyBefore(500);
+        tidemark.reset(ROW, 0, 10);
+        if (wasReceived) {
+            first.receiveChanges();
+        }
+        assertThat(start(stale).query()).isEqualTo(10);
     }
 
     @Test

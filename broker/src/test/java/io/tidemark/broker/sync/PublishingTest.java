@@ -7,6 +7,8 @@ import io.tidemark.broker.sync.report.Status;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PublishingTest extends TermFixture {
     private final Running master = attachedMaster();
@@ -196,8 +198,10 @@ class PublishingTest extends TermFixture {
         assertThat(master.state()).isEqualTo(Status.State.ATTACHED);
     }
 
-    @Test
-    void afterAnOverflowAllOffsetsAreLoadedAgain() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void afterAnOverflowAllOffsetsAreLoadedAgain(boolean keepsLineages) {
+        tidemark.keepsLineages = keepsLineages;
         broker.commit(OTHER, 0, 100);
         master.run(20);
         tidemark.watchDelayed = true;

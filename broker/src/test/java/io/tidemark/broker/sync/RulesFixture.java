@@ -52,6 +52,7 @@ public abstract class RulesFixture extends TermFixture {
                         lineage(2, 20, 7, new Checkpoint(2_000, 1), new Checkpoint(500, 1))
                                 .format());
             case OTHER -> claim(1, 20, lineage(2, 20, 7, new Checkpoint(900, 2)).format());
+            case UNKNOWN -> claim(1, 20, "");
             case UNCLAIMED -> claim(1, 0, "");
         };
     }

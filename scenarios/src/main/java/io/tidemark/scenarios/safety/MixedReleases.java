@@ -1,5 +1,7 @@
 package io.tidemark.scenarios.safety;
 
+import static io.tidemark.scenarios.safety.Repeats.AS_STOCK;
+import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.NONE;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
@@ -9,6 +11,7 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.testkit.Release;
 import java.io.IOException;
@@ -18,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The released plug-in and nodes together with today's. After a kill, the last synchronous commit must be served. */
+/** The released plug-in and nodes together with today's. After a kill, the last synchronous commit must be served, unless today's jar finds no lineage. */
 final class MixedReleases {
 
     private MixedReleases() {}
@@ -39,16 +42,19 @@ final class MixedReleases {
                         trial -> releasedJar(trial, Build.released())),
                 new SafetyScenario(
                         "released-nodes",
-                        "today's jar with 0.2.0 nodes; the broker is killed",
-                        NONE,
+                        "today's jar with 0.2.0 nodes; the broker is killed, and follows a reset made meanwhile",
+                        AS_STOCK,
                         stage -> stage.start(Build.released(), 1, Distribution.V5_5, Map.of()),
-                        trial -> restart(trial, trial.install("broker"))),
+                        MixedReleases::resetWhileDown),
                 new SafetyScenario(
                         "released-master",
                         "a master with the 0.2.0 jar is killed, and a slave with today's is promoted",
-                        NONE,
+                        AT_MOST_STOCK,
                         stage -> startWith(Build.released(), stage),
-                        trial -> failOver(trial, Pair::master)),
+                        trial -> {
+                            trial.allow("old-format");
+                            return failOver(trial, Pair::master);
+                        }),
                 new SafetyScenario(
                         "released-slave",
                         "a master with today's jar is killed, and a slave with the 0.2.0 jar is promoted",
@@ -129,6 +135,22 @@ final class MixedReleases {
         commitLast(trial, broker);
         broker.kill();
         broker.start();
+        return trial.finish(broker);
+    }
+
+    /** The stock side resets at the broker once that is back. */
+    private static Received resetWhileDown(Trial trial) throws Exception {
+        // The reset moves all of the broker's positions back.
+        trial.allow("rewound");
+        Side side = trial.side();
+        Broker broker = trial.begin(LATE);
+        trial.offsetFile(broker).awaitSaved(LATE);
+        broker.kill();
+        trial.withPlugin(() -> trial.tidemark().reset(broker, side.topic(), side.group(), RawGroup.allAt(0)));
+        broker.start();
+        if (!side.hasPlugin()) {
+            broker.admin().resetByTime(side.topic(), side.group(), 1);
+        }
         return trial.finish(broker);
     }
 

@@ -1,9 +1,11 @@
 package io.tidemark.broker.sync.decision;
 
+import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.StoreRecord;
+import io.tidemark.broker.sync.lineage.TableMark;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.port.Broker;
@@ -35,7 +37,9 @@ public final class Evidence {
         SAME,
         /** The logs have a common beginning, but this log lacks messages that the offsets depend on. */
         SHORT,
-        OTHER
+        OTHER,
+        /** The nodes or the last master keep no lineage, so nothing proves the log. */
+        UNKNOWN
     }
 
     /** How the broker's table relates to Tidemark's offsets. */
@@ -59,7 +63,7 @@ public final class Evidence {
     public final Log log;
     public final Table table;
 
-    /** The log position up to which the broker's log is known to be the log of Tidemark's offsets. */
+    /** The log position up to which the broker's log is known to be the log of Tidemark's offsets; its end if there is no lineage. */
     public final long provenPosition;
 
     /** The lineage, without the checkpoints that the broker's log lacks. */
@@ -74,7 +78,10 @@ public final class Evidence {
     /** The rows whose progress depends on a topic, group or consume mode that the broker lacks. */
     public final Set<String> uncopied;
 
-    private final Relation relation;
+    /** How the table would relate to Tidemark's offsets if it were trusted. */
+    private final Table order;
+
+    private final boolean lacksPopRecords;
     private final MessageLog messages;
     private final String cluster;
 
@@ -96,29 +103,52 @@ public final class Evidence {
         this.own = own;
         this.messages = broker.log();
         this.cluster = Lineage.clusterName(broker.cluster());
-        relation = claim.lineage.isEmpty()
-                ? WithoutLineage.relate(claim, own, broker, logEnd)
-                : Relation.of(Lineage.parse(claim.lineage), own, messages, logEnd, store.id());
-        lineage = relation.lineage;
-        log = relation.log;
-        provenPosition = relation.provenPosition;
-        boolean isSuccessor = log != Log.UNCLAIMED && lineage.store != store.id();
+        Lineage stored = Lineage.parse(claim.lineage);
+        List<Checkpoint> proven = new ArrayList<>(stored.checkpoints);
+        while (!proven.isEmpty() && !proven.get(0).isIn(messages, logEnd)) {
+            proven.remove(0);
+        }
+        lineage = stored.with(proven, stored.versions);
+        if (claim.lineage.isEmpty()) {
+            provenPosition = logEnd;
+            log = claim.mark == 0 ? Log.UNCLAIMED : logEnd == 0 && claim.logPosition > 0 ? Log.OTHER : Log.UNKNOWN;
+        } else {
+            provenPosition = proven.isEmpty() ? 0 : proven.get(0).position;
+            boolean hasAll = !proven.isEmpty() && proven.size() == stored.checkpoints.size();
+            log = hasAll ? Log.SAME : provenPosition > 0 ? Log.SHORT : Log.OTHER;
+        }
+        lacksPopRecords = stored.localPopRecords && stored.store != store.id();
+        order = order();
+        boolean isSuccessor = log == Log.SAME && lineage.store != store.id();
         uncopied = isSuccessor ? broker.catalog().uncopied(rows, lineage.popModes) : Collections.emptySet();
         boolean trusted = own.store == store.id() && !store.isOlderThan(lineage);
-        table = !trusted ? Table.REPLACED : relation.lacksPopRecords ? Table.LACKS_POP_RECORDS : relation.order;
-        boolean isNew =
-                relation.order == Table.NEWER || (table == Table.EQUAL && own.version.mark >= lineage.latest().mark);
+        table = !trusted ? Table.REPLACED : lacksPopRecords ? Table.LACKS_POP_RECORDS : order;
+        boolean isNew = order == Table.NEWER || (table == Table.EQUAL && own.version.mark >= lineage.latest().mark);
+        boolean includesResets = lineage.markOn(own.lastReset.branch) >= Math.max(1, own.lastReset.mark)
+                || (order == Table.OLDER && !own.hasUnmasteredReset());
         facts = Facts.NONE
                 .with(Fact.UNCLAIMED, log == Log.UNCLAIMED)
                 .with(Fact.SAME_LOG, log == Log.SAME)
-                .with(Fact.USABLE, trusted && !relation.lacksPopRecords)
+                .with(Fact.USABLE, trusted && !lacksPopRecords)
                 .with(Fact.MERGED, merged)
                 .with(Fact.ANCESTOR, table == Table.OLDER)
                 .with(Fact.BLANK, table == Table.LOST)
-                .with(Fact.UP_TO_DATE, relation.isOnLatestBranch && isNew)
+                .with(Fact.UP_TO_DATE, isNew && (log == Log.UNCLAIMED || lineage.indexOf(own.version.branch) == 0))
                 .with(Fact.LACKS_REVISION, lacksRevision(own.hasUnmasteredReset()))
                 .with(Fact.OBSERVER, mode == Mode.OBSERVE)
-                .with(Fact.RESETS_INCLUDED, relation.includesResets);
+                .with(Fact.RESETS_INCLUDED, includesResets);
+    }
+
+    private Table order() {
+        int at = lineage.indexOf(own.version.branch);
+        long ahead = own.version.mark - lineage.markOn(own.version.branch);
+        if (at >= 0 && own.version.mark != 0 && ahead <= TableMark.LAST_STEP) {
+            return ahead < 0 && !own.has(TableState.CHANGED_ON_SLAVE) ? Table.OLDER : Table.EQUAL;
+        }
+        if (own.has(TableState.LOST)) {
+            return Table.LOST;
+        }
+        return at == 0 || claim.lineage.isEmpty() || own.has(TableState.DETACHED) ? Table.NEWER : Table.DIVERGED;
     }
 
     public Facts facts(String row) {
@@ -134,13 +164,17 @@ public final class Evidence {
 
     /** A reset that the broker made without a merge may be later than any of Tidemark's, unless the table began without offsets. */
     private boolean lacksRevision(boolean hasOwnReset) {
-        return relation.lacksRevision && (!hasOwnReset || table == Table.LOST);
+        // Without a lineage, a table whose mark is no higher cannot descend from Tidemark's offsets.
+        boolean lacks = log == Log.UNKNOWN
+                ? own.version.mark <= claim.mark + TableMark.LAST_STEP
+                : own.appliedRevision < lineage.appliedRevision;
+        return lacks && (!hasOwnReset || table == Table.LOST);
     }
 
     /** Whether a master has reset one of the bucket's rows before a merge, and Tidemark's offsets do not include that. */
     boolean hasUnsentReset(int bucket) {
         return own.has(TableState.resetFlag(bucket))
-                && relation.order != Table.OLDER
+                && order != Table.OLDER
                 && !own.stamps.agree(lineage.stamps, bucket);
     }
 
@@ -165,7 +199,7 @@ public final class Evidence {
 
     /** Whether the broker has all that Tidemark's offsets depend on. */
     public boolean isComplete() {
-        return log == Log.SAME && !relation.lacksPopRecords;
+        return log == Log.SAME && !lacksPopRecords;
     }
 
     /**
@@ -186,7 +220,7 @@ public final class Evidence {
     private boolean mayFollowBackup() {
         return table == Table.DIVERGED
                 && lineage.indexOf(own.version.branch) < 0
-                && (own.version.mark == 0 || (own.version.mark > lineage.latest().mark && !relation.lacksRevision));
+                && (own.version.mark == 0 || (own.version.mark > lineage.latest().mark && !lacksRevision(false)));
     }
 
     /**
@@ -226,7 +260,7 @@ public final class Evidence {
      */
     public List<Version> ancestors(Version latest, boolean includesStored) {
         List<Version> ancestors = new ArrayList<>();
-        if (!isTrusted() || log == Log.SHORT || log == Log.OTHER) {
+        if (!isTrusted() || (log != Log.SAME && log != Log.UNCLAIMED)) {
             return ancestors;
         }
         List<Version> candidates = new ArrayList<>(Arrays.asList(latest, own.version));
@@ -247,7 +281,7 @@ public final class Evidence {
     /** Returns why the broker declines offsets that Tidemark has, if it does. */
     public Notice objection() {
         if (log != Log.SAME) {
-            return log == Log.SHORT ? Notice.SHORT_LOG : Notice.OTHER_LOG;
+            return log == Log.SHORT ? Notice.SHORT_LOG : log == Log.UNKNOWN ? Notice.OLD_FORMAT : Notice.OTHER_LOG;
         }
         if (isTrusted() && !uncopied.isEmpty()) {
             return Notice.UNCOPIED;

@@ -61,7 +61,7 @@ public final class Rehearsal {
     /** Records the risks that concern the whole table. */
     public void judge(Evidence evidence) {
         if (evidence.claim.lineage.isEmpty()) {
-            add(Risk.NO_LINEAGE);
+            add(evidence.claim.mark == 0 ? Risk.NO_LINEAGE : Risk.OLD_FORMAT);
         } else if (!evidence.isComplete() || !evidence.isTrusted()) {
             // A new slave has no log to compare yet.
             add(evidence.log == Evidence.Log.OTHER && log.end() == 0 ? Risk.LAGGING : Risk.of(evidence));

@@ -18,6 +18,9 @@ public enum Risk {
             Forecast.Outcome.UNKNOWN,
             "The broker has messages, but Tidemark's offsets refer to an empty log",
             "This ends a second after the master's first message. If it lasts, check that the master has the right store."),
+    OLD_FORMAT(
+            "Tidemark's offsets were written below format level 5 or by the 0.2.0 jar, so the broker would use its own",
+            "Upgrade all jars and nodes, and run: tidemark cluster upgrade"),
     FAILED(
             "The plug-in has an internal error",
             "The broker's log has the stack trace. Restart the broker if the error persists."),

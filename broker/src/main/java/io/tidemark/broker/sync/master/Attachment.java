@@ -228,8 +228,10 @@ final class Attachment {
             // The previous holder may have written until the claim changed.
             StoredOffsets stored = new StoredOffsets(
                     tidemark, claim, claim.mark == 0 && !origin.isRetry ? 0 : origin.state.appliedRevision);
+            boolean isOwn = claim.lineage.isEmpty() && claim.token == status.token;
+            Claim known = isOwn ? claim.with(origin.sentLineage, claim.logPosition) : claim;
             try {
-                attach(stored, store.evidence(claim, origin.state, origin.logEnd, stored.rows.values()));
+                attach(stored, store.evidence(known, origin.state, origin.logEnd, stored.rows.values()));
             } catch (RuntimeException | Error e) {
                 // The next merge must start from what this one has left.
                 phase.interrupted();
@@ -374,7 +376,7 @@ final class Attachment {
             if (page.relist) {
                 publisher.distrustRecentWrites();
                 // Every offset in Tidemark counts as later, except over the changes that have not been sent.
-                detach(Stored.OVERFLOWED);
+                detach(Stored.OVERFLOWED).sentLineage = publisher.published().lineage;
                 return false;
             }
             page.rows.forEach(
@@ -431,6 +433,9 @@ final class Attachment {
     private final class Publishing extends Attached {
         private final Environment.Watch watch;
 
+        /** Is read again with each mark while it has no lineage, because nodes below format level 5 drop that in silence. */
+        private Claim described = publisher.claim;
+
         Publishing(Publisher publisher) {
             super(publisher);
             this.watch = environment.watch(context.connect(), publisher.appliedRevision());
@@ -485,9 +490,12 @@ final class Attachment {
                 status.writtenNanos = environment.nanos();
                 status.skipped = publisher.skipped().count();
                 status.skippedGroups = publisher.skipped().groups();
-                forecast.published(publisher.published());
                 status.setAttached(status.token);
                 retryMillis = RETRY_MILLIS_MIN;
+                if (described.lineage.isEmpty() && described.mark < publisher.durableMark()) {
+                    described = tidemark.describeClaim();
+                }
+                forecast.published(described.lineage.isEmpty() ? described : publisher.published());
             } else if (publisher.hasBatch()) {
                 updateBacklog();
             }

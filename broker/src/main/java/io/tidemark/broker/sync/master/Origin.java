@@ -25,6 +25,9 @@ final class Origin {
     /** The changes in {@link #table} that an earlier publisher of the term has not sent, by row name. */
     final Map<String, Row> unsent = new HashMap<>();
 
+    /** After an overflow, the lineage that this master last sent. It stands in if the nodes keep none. */
+    String sentLineage = "";
+
     /** Whether the term has begun a merge before. */
     boolean followsMerge;
 

@@ -106,7 +106,7 @@ final class Preloader {
 
     /** Watching a silent holder takes most of the attach timeout, so its offsets are taken meanwhile. */
     void takeFromSilentHolder(Origin origin, Tidemark tidemark, Evidence evidence) throws IOException {
-        if (complete || !mayTake(evidence) || evidence.claim.lineage.isEmpty()) {
+        if (complete || !mayTake(evidence)) {
             return;
         }
         Claim claim = evidence.claim;

@@ -76,7 +76,7 @@ final class Publisher {
     private final Inbox inbox;
     private final Environment environment;
     private final Tidemark tidemark;
-    private final Claim claim;
+    final Claim claim;
     private final long token;
     private final TableCopy copy;
     private final HeldPositions held;

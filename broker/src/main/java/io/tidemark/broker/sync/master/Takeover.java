@@ -146,6 +146,8 @@ final class Takeover {
                 return "its log lacks messages that they depend on";
             case OTHER_LOG:
                 return "they refer to another message log";
+            case OLD_FORMAT:
+                return "their format has no proof of the log";
             case POP_RECORDS:
                 return "they depend on the previous master's POP records";
             case UNCOPIED:

@@ -42,9 +42,6 @@ public interface Broker {
         return false;
     }
 
-    /** Whether this broker can come to serve a log that another broker wrote. */
-    boolean isReplica();
-
     /** Whether POP keeps its records of unacknowledged messages outside the log, or has done so since the start. */
     boolean hasLocalPopRecords();
 }

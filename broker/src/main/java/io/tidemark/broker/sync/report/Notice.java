@@ -25,6 +25,8 @@ public enum Notice {
     UNCOPIED(
             "the broker keeps its own offsets for some rows, because it had not copied a new topic, group or consume mode from the"
                     + " previous master. Repeat those changes of the last minute on this broker"),
+    OLD_FORMAT("the broker keeps its own offsets, because Tidemark's were written below format level 5 or by the 0.2.0"
+            + " jar, and nothing proves their log. Upgrade all jars and nodes, and run: tidemark cluster upgrade"),
     NAME_CLASH(
             "the broker does not use Tidemark, because a broker with another message log has the same brokerName. Give"
                     + " each RocketMQ cluster its own broker names or its own Tidemark cluster; if the other broker is gone for"

@@ -258,7 +258,8 @@ public final class SlaveTerm extends Term {
             // This slave lags behind the same master. Its offsets mean the same there, unless the topic was created
             // again.
             commits.keySet().removeIf(row -> !proven.lineage.stamps.agree(evidence.lineage.stamps, Stamps.bucket(row)));
-        } else if (evidence.log != Evidence.Log.SAME || evidence.isOfOtherCluster()) {
+        } else if ((evidence.log != Evidence.Log.SAME && evidence.log != Evidence.Log.UNKNOWN)
+                || evidence.isOfOtherCluster()) {
             commits.clear();
             failWaiters("this broker is a slave, and Tidemark has no offsets that refer to its log");
         }
