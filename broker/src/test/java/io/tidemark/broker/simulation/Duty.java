@@ -98,6 +98,9 @@ final class Duty {
     /** Whether a master cannot prove a slave's commits, because of {@link Store#ranWithoutTidemark}. */
     boolean doubtsSlaves;
 
+    /** Whether a master may be unable to show that the end of its log is that of the last master that wrote to Tidemark. */
+    boolean mayHaveOtherTail;
+
     /** The loss of protection that a notice must report, and when it happened. */
     @Nullable
     String unreported;

@@ -61,9 +61,9 @@ final class NoticeRules {
         return broker.tables.twin.values().stream().anyMatch(move -> move.kind() == Move.Kind.COMMIT_ON_SLAVE);
     }
 
-    /** A slave can have other messages than its master after that master's run without Tidemark, or after a topic's deletion. */
+    /** A slave can have other messages than its master after that master's run without Tidemark, after a change of master, or after a topic's deletion. */
     private boolean mayDeclineSlaveCommit(SimulatedBroker broker) {
-        return (broker.duty.doubtsSlaves || broker.store.deletesTopicFrom(0))
+        return (broker.duty.doubtsSlaves || broker.duty.mayHaveOtherTail || broker.store.deletesTopicFrom(0))
                 && Position.ALL.stream()
                         .flatMap(position -> world.oracle.movesAfter(position, 0))
                         .anyMatch(move -> move.kind() == Move.Kind.COMMIT_ON_SLAVE);

@@ -188,9 +188,11 @@ final class Protection {
         Duty duty = new Duty(world.newId(), world.millis);
         broker.duty = duty;
         duty.isFirst = before.id == 0;
+        broker.store.wasSlave |= broker.isSlave();
         duty.precedes = doubts.precedes(broker.tables.ancestry);
         if (!broker.isSlave()) {
             duty.rank = ++doubts.masters;
+            duty.mayHaveOtherTail = broker.store.wasSlave || broker.startedEmpty;
             duty.doubtsSlaves = broker.store.ranWithoutTidemark;
             broker.store.ranWithoutTidemark = true;
             broker.tables.ancestry.written(duty, world.millis);
@@ -405,6 +407,7 @@ final class Protection {
             world.trace(() -> "oracle: " + master.host.name + " must have merged; obstacle=" + duty.obstacle);
             duty.merged = true;
             master.store.ranWithoutTidemark = false;
+            master.store.wasSlave = false;
             mergedRank = duty.rank;
             published = true;
             mayLackClaim = false;

@@ -52,6 +52,9 @@ final class Store {
      */
     boolean ranWithoutTidemark;
 
+    /** Whether the store has had a slave since its last master that wrote to Tidemark. */
+    boolean wasSlave;
+
     Store copy() {
         Store copy = new Store();
         copy.useLog(log.subList(0, readable));
@@ -64,6 +67,7 @@ final class Store {
         copy.savedDelays = savedDelays;
         copy.standbyFile.set(standbyFile.read());
         copy.record = record;
+        copy.wasSlave = wasSlave;
         copy.startedWithoutJar = startedWithoutJar;
         copy.recordFollowsLastStart = recordFollowsLastStart;
         copy.ranWithoutTidemark = ranWithoutTidemark;
