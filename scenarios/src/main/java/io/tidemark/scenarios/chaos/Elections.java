@@ -3,24 +3,17 @@ package io.tidemark.scenarios.chaos;
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.scenarios.replicated.DLedgerTransfer;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Remoting;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 /** The requests with which an operator inspects and starts elections. */
 record Elections(Remoting remoting, Replication replication, Network network, List<Broker> members) {
-
-    private static final int DLEDGER_LEADERSHIP_TRANSFER = 51005;
-    private static final int DLEDGER_SUCCESS = 200;
-    private static final int DLEDGER_NOT_LEADER = 404;
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern TERM = Pattern.compile("broker role change term=(\\d+)");
 
     /** Returns false while a controller would not elect some member. */
     boolean allAreEligible() throws IOException {
@@ -41,7 +34,11 @@ record Elections(Remoting remoting, Replication replication, Network network, Li
                 }
             }
         } else {
-            master.process().await(master + " gives up its leadership", () -> transfer(master, successor));
+            DLedgerTransfer transfer = new DLedgerTransfer(remoting, members);
+            master.process()
+                    .await(
+                            master + " gives up its leadership",
+                            () -> transfer.request(master, network.dledgerAddress(master), successor));
         }
     }
 
@@ -58,27 +55,6 @@ record Elections(Remoting remoting, Replication replication, Network network, Li
                         brokerId,
                         "designateElect",
                         true));
-    }
-
-    /** Returns whether the leader has stepped down. A transfer fails unless the successor catches up within a second. */
-    private boolean transfer(Broker leader, Broker successor) throws IOException {
-        long term = leader.log().stream()
-                .flatMap(line -> TERM.matcher(line).results())
-                .mapToLong(match -> Long.parseLong(match.group(1)))
-                .max()
-                .orElseThrow();
-        String from = "n" + members.indexOf(leader);
-        String to = "n" + members.indexOf(successor);
-        Map<String, ?> request =
-                Map.of("group", leader.name(), "remoteId", from, "transferId", from, "transfereeId", to, "term", term);
-        byte[] response = remoting.send(
-                        network.dledgerAddress(leader),
-                        DLEDGER_LEADERSHIP_TRANSFER,
-                        Map.of(),
-                        JSON.writeValueAsBytes(request))
-                .getBody();
-        int code = JSON.readTree(response).path("code").asInt();
-        return code == DLEDGER_SUCCESS || code == DLEDGER_NOT_LEADER;
     }
 
     private JsonNode syncStateSet(Replication.Controller controller) throws IOException {

@@ -18,6 +18,8 @@ public final class ReplicatedScenarios {
                 new DLedgerSwitchOver(Distribution.V5_3, Workload.PLAIN),
                 new DLedgerSwitchOver(Distribution.V4_9, Workload.PLAIN),
                 new ShiftedQueues(),
+                new ManualRepair(Distribution.V5_3),
+                new ManualRepair(Distribution.V5_5_1),
                 new LaggingSlave(LaggingSlave.Variant.MANUAL),
                 new LaggingSlave(LaggingSlave.Variant.GROWN),
                 new LaggingSlave(LaggingSlave.Variant.DETACHED),

@@ -1,0 +1,87 @@
+package io.tidemark.scenarios.replicated;
+
+import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.failover.report.Machine;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Sides;
+import io.tidemark.scenarios.run.Stage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** A crash damages a stock or observing DLedger member, and an operator repairs it with the commands of the manual. */
+record ManualRepair(Distribution release) implements Scenario {
+    private static final String PAGE = "docs/operating/dledger.md";
+    private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
+
+    @Override
+    public String name() {
+        return "dledger-repair-" + release.version();
+    }
+
+    @Override
+    public String description() {
+        return "RocketMQ " + release.version() + " with DLedger: the manual's repair of a damaged member";
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        new Replication.DLedger(release).startStage(stage);
+        Sides<Integer> lacking = stage.sideBySide(this::damageAndRepair);
+        stage.report()
+                .require(
+                        "before the repair, both sides lack messages: " + lacking,
+                        lacking.stock() > 0 && lacking.plugin() > 0);
+    }
+
+    /** Returns the number of messages that the member lacked before its repair. */
+    private int damageAndRepair(Side side) throws Exception {
+        side.setForPlugin("tidemarkMode", "observe");
+        DLedgerGroup group = new DLedgerGroup(side, release, member -> {});
+        group.send(400);
+        Broker member = group.replicas.others(group.leader()).get(0);
+        group.crash(member);
+        DLedgerGroup.start(member);
+        int before = group.lacking(member);
+        group.send(8);
+
+        repair(member);
+        group.makeLeader(member);
+        group.send(40);
+        for (Broker each : group.members) {
+            int after = group.lacking(each);
+            side.stage().report().require("%s lacks %d of 448 messages".formatted(each, after), after == 0);
+        }
+        group.replicas.kill();
+        return before;
+    }
+
+    private static void repair(Broker member) throws IOException, InterruptedException {
+        List<String> blocks = BLOCK.matcher(Files.readString(Machine.tree().resolve(PAGE)))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+        Report.requireEqual("the number of code blocks in " + PAGE, blocks.size(), 2);
+        Object settings = DLedgerGroup.settings(member);
+        member.stop();
+        execute(blocks.get(0), member);
+        DLedgerGroup.start(member);
+        execute(blocks.get(1), member);
+        Report.requireEqual("the settings after the repair", DLedgerGroup.settings(member), settings);
+    }
+
+    /** Runs commands, and adopts their changes to broker.conf, which the harness writes again for each start. */
+    private static void execute(String commands, Broker member) throws IOException {
+        DLedgerGroup.settings(member).stringPropertyNames().forEach(member::unset);
+        ProcessBuilder shell = new ProcessBuilder("sh", "-eu");
+        shell.environment().put("STORE", member.store().toString());
+        shell.environment().put("CONF", DLedgerGroup.settingsFile(member).toString());
+        EndedProgram.of(shell, commands).requireSuccess();
+        DLedgerGroup.settings(member).forEach((key, value) -> member.set(key.toString(), value));
+    }
+}
