@@ -111,9 +111,17 @@ public final class Installation {
         version.requireSupported();
         version.warnIfUntested(logger);
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
+        // The repair comes first: it needs no Tidemark, and all other parts read the queues.
+        DledgerQueues dledger = version.cutsDledgerQueues()
+                        && ReflectiveAccess.isTrue(controller.getMessageStoreConfig(), "isEnableDLegerCommitLog")
+                ? new DledgerQueues(controller, settings.observes(), logger)
+                : null;
         ConfiguredResets resets = new ConfiguredResets(controller, logger);
         StockOffsetTable table = new StockOffsetTable(controller, resets);
         RocketMqBroker broker = new RocketMqBroker(controller, table, version, mode, settings.flushIntervalMillis());
+        if (dledger != null) {
+            broker.log().withholdProofWhile(dledger::areDamaged);
+        }
         Path store = Paths.get(controller.getMessageStoreConfig().getStorePathRootDir());
         ClusterGuard guard = new ClusterGuard(
                 settings, brokerName, broker::isOwnOrMasterAddress, store.resolve("tidemark.cluster"), logger::warn);
@@ -124,13 +132,16 @@ public final class Installation {
         }
         Replicator replicator = new Replicator(
                 broker, connections, settings.attachTimeoutMillis(), mode, new SystemEnvironment(logger), logger);
+        if (dledger != null) {
+            dledger.recordIn(replicator::record);
+        }
         Heartbeats heartbeats = new Heartbeats(logger);
         ClusterBrokers cluster = new ClusterBrokers(controller, logger);
         MemberReporter member = new MemberReporter(
                 broker::address,
                 identity(mode, version),
-                replicator::forecast,
-                new RocketMqCoverage(controller, broker, version, heartbeats, settings, guard),
+                dledger == null ? replicator::forecast : () -> dledger.amend(replicator.forecast()),
+                new RocketMqCoverage(controller, broker, version, heartbeats, settings, guard, dledger),
                 broker.replication(),
                 new KnownPeers(store.resolve("tidemark.peers"), logger::warn),
                 new Neighbours(cluster::others, store.resolve("tidemark.retired"), logger::warn),

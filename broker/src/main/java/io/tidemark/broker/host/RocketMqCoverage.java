@@ -45,6 +45,7 @@ final class RocketMqCoverage implements Coverage {
     private final Heartbeats heartbeats;
     private final PluginSettings settings;
     private final ClusterGuard guard;
+    private final @Nullable DledgerQueues dledger;
     private final boolean isInProxy;
 
     /** Null before RocketMQ 5. */
@@ -60,13 +61,15 @@ final class RocketMqCoverage implements Coverage {
             RocketMqVersion version,
             Heartbeats heartbeats,
             PluginSettings settings,
-            ClusterGuard guard) {
+            ClusterGuard guard,
+            @Nullable DledgerQueues dledger) {
         this.controller = controller;
         this.broker = broker;
         this.version = version;
         this.heartbeats = heartbeats;
         this.settings = settings;
         this.guard = guard;
+        this.dledger = dledger;
         this.isInProxy = Stream.of(Thread.currentThread().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().equals("org.apache.rocketmq.proxy.ProxyStartup"));
         this.pullOffsets = ReflectiveAccess.optionalMethod(
@@ -105,6 +108,9 @@ final class RocketMqCoverage implements Coverage {
         }
         if (broker.hasLocalPopRecords()) {
             found.add(Gap.POP_RECORDS.found());
+        }
+        if (dledger != null) {
+            dledger.addGaps(found);
         }
         if (isInProxy) {
             found.add(Gap.LOCAL_PROXY.found());

@@ -2,10 +2,13 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.sync.port.MessageLog;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
@@ -65,6 +68,7 @@ final class RocketMqLog implements MessageLog {
     private final AtomicInteger slaves;
     private final AtomicLong slavePosition;
     private volatile long nextFlushNanos = System.nanoTime();
+    private volatile LongSupplier salt = () -> 0;
 
     RocketMqLog(BrokerController controller, RocketMqVersion version, int flushIntervalMillis) {
         this.flushIntervalMillis = flushIntervalMillis;
@@ -75,11 +79,7 @@ final class RocketMqLog implements MessageLog {
                 mappings == null ? null : ReflectiveAccess.method(mappings, "getTopicQueueMapping", String.class);
         config = controller.getMessageStoreConfig();
         withPlugins = controller.getMessageStore();
-        Object outermost = withPlugins;
-        while (!(outermost instanceof DefaultMessageStore)) {
-            outermost = ReflectiveAccess.field(outermost, "next");
-        }
-        store = (DefaultMessageStore) outermost;
+        store = storeOf(controller);
         files = (MappedFileQueue) ReflectiveAccess.field(store.getCommitLog(), "mappedFileQueue");
         replication = ReflectiveAccess.getIfPresent(store, "getHaService");
         hasEpochs = replication != null && ReflectiveAccess.optionalMethod(replication, "getEpochEntries") != null;
@@ -99,6 +99,23 @@ final class RocketMqLog implements MessageLog {
                 ? ReflectiveAccess.optionalField(
                         ReflectiveAccess.get(dledgerServer(), "getdLedgerLeaderElector"), "lastLeaderHeartBeatTime")
                 : () -> null;
+    }
+
+    static DefaultMessageStore storeOf(BrokerController controller) {
+        Object outermost = controller.getMessageStore();
+        while (!(outermost instanceof DefaultMessageStore)) {
+            outermost = ReflectiveAccess.field(outermost, "next");
+        }
+        return (DefaultMessageStore) outermost;
+    }
+
+    /**
+     * Makes the digests match those of no other process while the queues are damaged. Progress from another member can stand for a
+     * retry or a copy that these queues lack, and this member's progress passes messages that it has never delivered.
+     */
+    void withholdProofWhile(BooleanSupplier isDamaged) {
+        int random = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
+        salt = () -> isDamaged.getAsBoolean() ? random : 0;
     }
 
     /** Returns the store behind any store plug-ins. */
@@ -231,7 +248,7 @@ final class RocketMqLog implements MessageLog {
         try {
             CRC32 crc = new CRC32();
             crc.update(bytes.getByteBuffer());
-            return crc.getValue();
+            return crc.getValue() ^ salt.getAsLong();
         } finally {
             bytes.release();
         }
@@ -249,12 +266,7 @@ final class RocketMqLog implements MessageLog {
 
     @Override
     public boolean contains(String topic, int queueId, long offset, long logEnd) {
-        long end = clamp(topic, queueId, offset, logEnd);
-        // A DLedger member's queue may have lost entries; see resumeAt.
-        return end == offset
-                || (config.isEnableDLegerCommitLog()
-                        && end > 0
-                        && storedOffset(store.getCommitLogOffsetInQueue(topic, queueId, end - 1)) + 1 >= offset);
+        return clamp(topic, queueId, offset, logEnd) == offset;
     }
 
     @Override
@@ -281,7 +293,7 @@ final class RocketMqLog implements MessageLog {
             return offset;
         }
         return config.isEnableDLegerCommitLog()
-                ? lower(topic, queueId, offset, position -> position < logEnd && storedOffset(position) < offset)
+                ? lower(topic, queueId, offset, position -> position < logEnd && storedOffset(store, position) < offset)
                 : clamp(topic, queueId, offset, logEnd);
     }
 
@@ -318,7 +330,7 @@ final class RocketMqLog implements MessageLog {
     }
 
     /** Returns the queue offset in the message at a log position, or -1 if the message has expired. */
-    private long storedOffset(long position) {
+    static long storedOffset(DefaultMessageStore store, long position) {
         SelectMappedBufferResult header =
                 position == 0 ? null : store.selectOneMessageByOffset(position, QUEUE_OFFSET_INDEX + Long.BYTES);
         if (header == null) {

@@ -36,6 +36,11 @@ final class RocketMqVersion {
         return BEFORE_4_9_4.matcher(name).matches();
     }
 
+    /** Whether the crash recovery of a DLedger member can cut its queues too short. No release since 5.2.0 has a fix. */
+    boolean cutsDledgerQueues() {
+        return !name.matches("(4|5\\.[01])\\..*");
+    }
+
     /** @throws IllegalStateException if the release is too old for the plug-in */
     void requireSupported() {
         if (BEFORE_4_5_2.matcher(name).matches()) {

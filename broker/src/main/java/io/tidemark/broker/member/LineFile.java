@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** A small file of distinct lines that the verdict remembers across restarts. A failure costs only that memory. */
-final class LineFile {
+/** A small file of distinct lines that the plug-in remembers across restarts. A failure costs only that memory. */
+public final class LineFile {
     private final Path file;
     private final String consequence;
     private final Consumer<String> warnings;
 
     /** @param consequence what happens without the file's content, for the warnings */
-    LineFile(Path file, String consequence, Consumer<String> warnings) {
+    public LineFile(Path file, String consequence, Consumer<String> warnings) {
         this.file = file;
         this.consequence = consequence;
         this.warnings = warnings;
     }
 
     /** Returns the first lines, or none if the file does not exist. */
-    List<String> read(int linesMax) {
+    public List<String> read(int linesMax) {
         try {
             return Files.exists(file)
                     ? Files.readAllLines(file, UTF_8).stream()
@@ -42,7 +42,7 @@ final class LineFile {
         }
     }
 
-    void write(Collection<String> lines) {
+    public void write(Collection<String> lines) {
         try {
             Path written = Files.write(file.resolveSibling(file.getFileName() + ".tmp"), lines, UTF_8);
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);

@@ -60,4 +60,20 @@ public final class Forecast {
         this.skippedGroups = skippedGroups;
         this.repeatsByGroup = repeatsByGroup;
     }
+
+    /** Returns this forecast with a cause that takes precedence. */
+    public Forecast unprotected(String kind, String cause, String remedy) {
+        return new Forecast(
+                Outcome.UNPROTECTED,
+                kind,
+                cause,
+                remedy,
+                role,
+                token,
+                behindMillis,
+                repeatsWithout,
+                repeatsWith,
+                skippedGroups,
+                repeatsByGroup);
+    }
 }

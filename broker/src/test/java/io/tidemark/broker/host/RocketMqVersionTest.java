@@ -22,6 +22,12 @@ class RocketMqVersionTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"V4_9_7, false", "V5_1_4, false", "V5_2_0, true", "V5_5_1, true", "V5_10_0, true"})
+    void releasesSince520CutDledgerQueues(String version, boolean cuts) {
+        assertThat(new RocketMqVersion(version).cutsDledgerQueues()).isEqualTo(cuts);
+    }
+
+    @ParameterizedTest
     @CsvSource({"V4_8_0, true", "V4_9_3, true", "V4_9_4, false", "V5_0_0, false"})
     void releasesBefore494RestartQueues(String version, boolean restarts) {
         assertThat(new RocketMqVersion(version).restartsQueues()).isEqualTo(restarts);

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.replicated;
 
+import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -12,27 +13,29 @@ import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** A crash damages a stock or observing DLedger member, and an operator repairs it with the commands of the manual. */
-record ManualRepair(Distribution release) implements Scenario {
+/** A crash damages a DLedger member that the plug-in does not repair, and an operator repairs it with the commands of the manual. */
+record ManualRepair(Distribution release, boolean usesRocksDb) implements Scenario {
     private static final String PAGE = "docs/operating/dledger.md";
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
     @Override
     public String name() {
-        return "dledger-repair-" + release.version();
+        return "dledger-repair-" + (usesRocksDb ? "rocksdb" : release.version());
     }
 
     @Override
     public String description() {
-        return "RocketMQ " + release.version() + " with DLedger: the manual's repair of a damaged member";
+        return "RocketMQ " + release.version() + " with DLedger: the manual's repair of a damaged member"
+                + (usesRocksDb ? " with RocksDB queues" : "");
     }
 
     @Override
     public void run(Stage stage) throws Exception {
         new Replication.DLedger(release).startStage(stage);
-        Sides<Integer> lacking = stage.sideBySide(this::damageAndRepair);
+        Sides<Integer> lacking = DLedgerGroup.onBothSides(stage, this::damageAndRepair);
         stage.report()
                 .require(
                         "before the repair, both sides lack messages: " + lacking,
@@ -41,14 +44,34 @@ record ManualRepair(Distribution release) implements Scenario {
 
     /** Returns the number of messages that the member lacked before its repair. */
     private int damageAndRepair(Side side) throws Exception {
-        side.setForPlugin("tidemarkMode", "observe");
-        DLedgerGroup group = new DLedgerGroup(side, release, member -> {});
+        DLedgerGroup group = new DLedgerGroup(
+                side,
+                release,
+                members ->
+                        members.forEach(member -> member.set("storeType", usesRocksDb ? "defaultRocksDB" : "default")));
         group.send(400);
         Broker member = group.replicas.others(group.leader()).get(0);
+        if (usesRocksDb) {
+            // The recovery cuts only the queues that RocksDB has flushed.
+            member.stop();
+            DLedgerGroup.start(member);
+        }
         group.crash(member);
+        if (side.hasPlugin() && !usesRocksDb) {
+            member.set("tidemarkMode", "observe");
+        }
         DLedgerGroup.start(member);
         int before = group.lacking(member);
         group.send(8);
+        if (side.hasPlugin()) {
+            group.checkDamaged(member);
+            List<String> records = group.history("damaged-queues");
+            side.stage()
+                    .report()
+                    .require(
+                            "the history has " + records,
+                            records.size() == 1 && records.get(0).contains("messages=" + before + ")"));
+        }
 
         repair(member);
         group.makeLeader(member);
@@ -56,6 +79,17 @@ record ManualRepair(Distribution release) implements Scenario {
         for (Broker each : group.members) {
             int after = group.lacking(each);
             side.stage().report().require("%s lacks %d of 448 messages".formatted(each, after), after == 0);
+        }
+        if (side.hasPlugin()) {
+            group.verdict().awaitProtected(group.members);
+            List<String> exceptions = side.stage().tidemark().client().checkBrokerCoverage().get(0).uncovered().stream()
+                    .map(Uncovered::kind)
+                    .toList();
+            side.stage()
+                    .report()
+                    .require(
+                            "the verdict is PROTECTED, with the exceptions " + exceptions,
+                            exceptions.equals(usesRocksDb ? List.of("rocksdb-queues") : List.of()));
         }
         group.replicas.kill();
         return before;
@@ -67,9 +101,12 @@ record ManualRepair(Distribution release) implements Scenario {
                 .map(block -> block.group(1))
                 .toList();
         Report.requireEqual("the number of code blocks in " + PAGE, blocks.size(), 2);
-        Object settings = DLedgerGroup.settings(member);
+        Properties settings = DLedgerGroup.settings(member);
         member.stop();
         execute(blocks.get(0), member);
+        // The stock side tests RocketMQ's own rebuild, which is also an observer's.
+        member.unset("tidemarkMode");
+        settings.remove("tidemarkMode");
         DLedgerGroup.start(member);
         execute(blocks.get(1), member);
         Report.requireEqual("the settings after the repair", DLedgerGroup.settings(member), settings);

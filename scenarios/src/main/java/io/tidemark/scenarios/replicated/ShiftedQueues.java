@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A DLedger member whose queues lack entries becomes leader, while the group has a backlog. A member of RocketMQ 5.3.3
- * sometimes loses entries when it restarts after a crash. Here they are removed from its files, so that every run has the fault.
+ * A DLedger member whose queues lack entries becomes leader, while the group has a backlog. The entries are removed from its
+ * files, as if it had crashed before it got the plug-in.
  */
 record ShiftedQueues() implements Scenario {
     /** The number of entries that each queue loses. All of them are of consumed messages. */
@@ -40,6 +40,7 @@ record ShiftedQueues() implements Scenario {
     public void run(Stage stage) throws Exception {
         Replication replication = new Replication.DLedger(Distribution.V5_3);
         replication.startStage(stage);
+        stage.allow("other-log");
         Side side = stage.side(BrokerKind.PLUGIN);
         ReplicaSet replicas = new ReplicaSet(side, replication);
         Broker old = replicas.awaitMaster();
@@ -49,6 +50,8 @@ record ShiftedQueues() implements Scenario {
         List<Broker> followers = replicas.others(old);
         Map<Integer, Long> ends = old.admin().ends(side.topic(), Traffic.QUEUES);
         for (Broker follower : followers) {
+            // A damaged member takes nothing from Tidemark.
+            ReplicaSet.awaitOffsetSync(follower, Replication.Controller.SYNC_INTERVAL);
             follower.process()
                     .await(
                             follower + " has the queue ends " + ends,
