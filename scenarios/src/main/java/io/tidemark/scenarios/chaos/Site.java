@@ -18,7 +18,6 @@ import io.tidemark.scenarios.run.VerdictWatch;
 import io.tidemark.scenarios.traffic.Traffic;
 import io.tidemark.scenarios.traffic.Workload;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -160,11 +159,6 @@ final class Site {
     void launchBrokers() throws IOException {
         for (Broker member : members) {
             if (!member.isRunning()) {
-                if (setup.topology() == Topology.DLEDGER) {
-                    // The crash recovery of 5.3.3 truncates DLedger's queues too far, and shifts all later offsets.
-                    // Without this file the normal recovery runs, which is enough after SIGKILL.
-                    Files.deleteIfExists(member.store().resolve("abort"));
-                }
                 member.launch();
             }
         }

@@ -10,7 +10,6 @@ import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Tally;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
 import org.apache.rocketmq.common.PopAckConstants;
@@ -50,8 +49,6 @@ record LostMajority() implements Scenario {
         stage.report().require("without one, they cannot", !offersReviveOffsets(old));
         old.kill();
         for (Broker follower : followers) {
-            // The crash recovery of 5.3.3 would shift the queues.
-            Files.delete(follower.store().resolve("abort"));
             follower.launch();
         }
         followers.forEach(Broker::awaitStarted);
