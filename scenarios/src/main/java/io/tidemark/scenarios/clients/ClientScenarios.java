@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.clients;
 
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.Proxy;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.traffic.Protocol;
 import java.util.List;
@@ -22,7 +23,8 @@ public final class ClientScenarios {
                         OptionalInt.of(10)),
                 new NodeClientRestart(),
                 new StalledBehindProxy(),
-                new FailoverBehindProxy(),
+                new FailoverBehindProxy(Proxy.DEFAULT_ROUTE_SECONDS),
+                new FailoverBehindProxy(1),
                 new QuickUndo(Distribution.V5_5_1),
                 new QuickUndo(Distribution.V4_9));
     }

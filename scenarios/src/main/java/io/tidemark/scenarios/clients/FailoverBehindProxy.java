@@ -30,8 +30,10 @@ import java.util.regex.Pattern;
 /**
  * A gRPC consumer behind a proxy in cluster mode survives a failover. It acknowledges every fifth message only at its second delivery.
  * Repeats are counted apart if the consumer saw its acknowledgement fail, because no broker can avoid those.
+ *
+ * @param routeSeconds how long the proxy keeps a route. It has one for POP requests and another for acknowledgements
  */
-record FailoverBehindProxy() implements Scenario {
+record FailoverBehindProxy(int routeSeconds) implements Scenario {
     private static final int MESSAGES_PER_SECOND = 60;
     private static final int RETRIED_ONE_IN = 5;
     private static final Pattern FAILED_ACKNOWLEDGEMENT =
@@ -39,12 +41,13 @@ record FailoverBehindProxy() implements Scenario {
 
     @Override
     public String name() {
-        return "proxy-failover";
+        return "proxy-failover-" + routeSeconds + "s";
     }
 
     @Override
     public String description() {
-        return "a gRPC consumer with retries survives a failover behind a proxy in cluster mode";
+        return "a gRPC consumer with retries survives a failover behind a proxy that keeps routes for " + routeSeconds
+                + " s";
     }
 
     @Override
@@ -54,7 +57,7 @@ record FailoverBehindProxy() implements Scenario {
         stage.report().compare(name(), stage.sideBySide(side -> run(new Trial(side), controller)));
     }
 
-    private static Tally run(Trial trial, Replication.Controller controller) throws Exception {
+    private Tally run(Trial trial, Replication.Controller controller) throws Exception {
         Side side = trial.side();
         Stage stage = side.stage();
         ElectedPair pair = new ElectedPair(trial, controller);
@@ -62,8 +65,8 @@ record FailoverBehindProxy() implements Scenario {
         pair.begin(0);
         String topic = "retried-" + side.name();
         pair.master().admin().createTopic(topic, Traffic.QUEUES);
-        Proxy proxy = stage.own(new Proxy(
-                side.directory().resolve("proxy"), pair.master(), stage.nameServer(), Proxy.DEFAULT_ROUTE_SECONDS));
+        Proxy proxy = stage.own(
+                new Proxy(side.directory().resolve("proxy"), pair.master(), stage.nameServer(), routeSeconds));
         proxy.awaitStarted();
         Consumer consumer = stage.own(new Consumer(
                 side.directory().resolve("consumer"), Protocol.GRPC, proxy.grpcAddress(), topic, side.group()));
