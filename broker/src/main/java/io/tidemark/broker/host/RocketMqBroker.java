@@ -49,6 +49,8 @@ final class RocketMqBroker implements Broker {
     /** Null for an observer, which leaves the broker as it is. */
     private final @Nullable PopCommitter popCommitter;
 
+    private final @Nullable Rejoin rejoin;
+
     private volatile boolean hasLocalPopRecords;
     private boolean hasStarted;
 
@@ -83,6 +85,7 @@ final class RocketMqBroker implements Broker {
         this.running = (AtomicBoolean) ReflectiveAccess.field(controller.getPullRequestHoldService(), "started");
         this.isShutDown = ReflectiveAccess.optionalField(controller, "shutdown");
         this.popCommitter = mode == Mode.OBSERVE ? null : new PopCommitter(controller);
+        this.rejoin = mode == Mode.OBSERVE ? null : Rejoin.of(controller);
         Object member = log.dledgerState();
         this.dledger = member == null ? null : dledgerRole(member);
         this.endAtStart = dledger == null ? log.end() : -1;
@@ -107,6 +110,9 @@ final class RocketMqBroker implements Broker {
         Role role = readRole();
         failedWrites.follow(role);
         catalog.follow(role);
+        if (rejoin != null) {
+            rejoin.follow(role, System.nanoTime());
+        }
         if (popCommitter != null) {
             popCommitter.follow(role);
         }
