@@ -8,6 +8,7 @@ import io.tidemark.broker.sync.decision.Facts;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.term.OwnStore;
+import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the results of a {@link Merge}, and raises the notices for those that an operator must learn of. Not thread-safe. */
@@ -120,7 +121,8 @@ final class MergeReport {
         declined += unproven;
         if (!evidence.facts.has(Fact.OBSERVER) && (keepsOwn || unproven > 0)) {
             objection = keepsOwn ? evidence.objection() : Notice.SHORT_LOG;
-            notices.raise(objection, "declined=" + declined + positions + " address=" + store.broker.address());
+            String row = evidence.uncopied.isEmpty() ? "" : " firstRow=" + Collections.min(evidence.uncopied);
+            notices.raise(objection, "declined=" + declined + positions + " address=" + store.broker.address() + row);
         }
     }
 }

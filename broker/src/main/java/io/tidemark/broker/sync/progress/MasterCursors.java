@@ -75,7 +75,8 @@ public final class MasterCursors {
     }
 
     private boolean report(Notice notice, Cursors missed) {
-        if (!missed.isEmpty()) {
+        // The merge raises that one, with the name of a row.
+        if (!missed.isEmpty() && notice != Notice.UNCOPIED) {
             notices.raise(
                     notice,
                     "repeatingServices=" + String.join(",", missed.byName.keySet()) + " address=" + broker.address());
