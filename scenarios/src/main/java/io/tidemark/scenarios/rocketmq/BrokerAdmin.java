@@ -217,6 +217,8 @@ public final class BrokerAdmin {
                         group,
                         "delayLevel",
                         delayLevel,
+                        "originTopic",
+                        message.getTopic(),
                         "maxReconsumeTimes",
                         16));
     }
