@@ -143,7 +143,7 @@
                                 <param>io.tidemark.broker.sync.term.Standby</param>
                             </targetClasses>
                             <targetTests>
-                                <param>io.tidemark.broker.host.SavedOffsetsTest</param>
+                                <param>io.tidemark.broker.host.offsets.SavedOffsetsTest</param>
                                 <param>io.tidemark.broker.sync.*</param>
                                 <param>io.tidemark.broker.simulation.*</param>
                             </targetTests>

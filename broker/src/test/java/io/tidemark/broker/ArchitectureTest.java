@@ -79,4 +79,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theAlgorithmsPackagesHaveNoCycles =
             slices().matching("io.tidemark.broker.sync.(*)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule theHostsPackagesHaveNoCycles =
+            slices().matching("io.tidemark.broker.host.(*)").should().beFreeOfCycles();
 }

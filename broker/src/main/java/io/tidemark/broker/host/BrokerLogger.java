@@ -1,5 +1,6 @@
 package io.tidemark.broker.host;
 
+import io.tidemark.broker.host.release.ReflectiveAccess;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.broker.BrokerController;

@@ -1,5 +1,21 @@
 package io.tidemark.broker.host;
 
+import io.tidemark.broker.host.dledger.DledgerQueues;
+import io.tidemark.broker.host.dledger.FollowerCopies;
+import io.tidemark.broker.host.offsets.PullOffsets;
+import io.tidemark.broker.host.offsets.StockOffsetTable;
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.RocketMqVersion;
+import io.tidemark.broker.host.remoting.RuntimeInfo;
+import io.tidemark.broker.host.reports.ClusterBrokers;
+import io.tidemark.broker.host.reports.Heartbeats;
+import io.tidemark.broker.host.reports.RocketMqCoverage;
+import io.tidemark.broker.host.reports.RocketMqQueues;
+import io.tidemark.broker.host.requests.RequestHooks;
+import io.tidemark.broker.host.requests.ResetHooks;
+import io.tidemark.broker.host.requests.RocketMqSurvivorHost;
+import io.tidemark.broker.host.requests.SurvivorHooks;
+import io.tidemark.broker.host.resets.ConfiguredResets;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.lag.Reporter;
 import io.tidemark.broker.lag.SentResets;
@@ -141,7 +157,7 @@ public final class Installation {
                 broker::address,
                 identity(mode, version),
                 dledger == null ? replicator::forecast : () -> dledger.amend(replicator.forecast()),
-                new RocketMqCoverage(controller, broker, version, heartbeats, settings, guard, dledger),
+                new RocketMqCoverage(controller, broker, broker.log(), version, heartbeats, settings, guard, dledger),
                 broker.replication(),
                 new KnownPeers(store.resolve("tidemark.peers"), logger::warn),
                 new Neighbours(cluster::others, store.resolve("tidemark.retired"), logger::warn),

@@ -1,5 +1,22 @@
 package io.tidemark.broker.host;
 
+import io.tidemark.broker.host.catalog.RocketMqCatalog;
+import io.tidemark.broker.host.log.LogBeforeFiles;
+import io.tidemark.broker.host.log.RocketMqLog;
+import io.tidemark.broker.host.offsets.RocketMqFiles;
+import io.tidemark.broker.host.offsets.StockOffsetTable;
+import io.tidemark.broker.host.progress.FailedWrites;
+import io.tidemark.broker.host.progress.PopCommitter;
+import io.tidemark.broker.host.progress.PopRetries;
+import io.tidemark.broker.host.progress.RocketMqDelayLevels;
+import io.tidemark.broker.host.progress.TimerMessages;
+import io.tidemark.broker.host.progress.TransactionChecks;
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.RocketMqVersion;
+import io.tidemark.broker.host.replicas.DledgerReplication;
+import io.tidemark.broker.host.replicas.HaReplication;
+import io.tidemark.broker.host.replicas.NoReplication;
+import io.tidemark.broker.host.replicas.Rejoin;
 import io.tidemark.broker.member.Replication;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;
@@ -93,7 +110,7 @@ final class RocketMqBroker implements Broker {
         this.catalog = new RocketMqCatalog(controller, offsets, log);
         ownServices.add(new TransactionChecks(offsets, log));
         if (ReflectiveAccess.optionalField(controller, "ackMessageProcessor").get() != null) {
-            ownServices.addAll(PopRetries.install(controller, this));
+            ownServices.addAll(PopRetries.install(controller, this, log.writeBarrier()));
         }
         Object timers = ReflectiveAccess.getIfPresent(controller, "getTimerMessageStore");
         if (timers != null) {

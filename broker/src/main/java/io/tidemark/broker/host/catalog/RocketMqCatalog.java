@@ -1,0 +1,119 @@
+package io.tidemark.broker.host.catalog;
+
+import io.tidemark.broker.host.log.RocketMqLog;
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.port.Catalog;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.wire.Row;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.rocketmq.broker.BrokerController;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares another master's progress with the topics, groups and consume modes of this broker. Thread-safe.
+ *
+ * <p>What RocketMQ creates by itself, {@link RetryTopics} creates too. What an operator creates cannot be guessed, and matters only to
+ * POP, whose offsets pass unacknowledged messages: RocketMQ drops the checkpoints of an unknown topic or group, and a consumer that pulls
+ * does not read POP's retries.
+ */
+public final class RocketMqCatalog implements Catalog {
+    private final BrokerController controller;
+    private final BrokerOffsets offsets;
+    private final RetryTopics retryTopics;
+
+    /** Returns the consume modes by topic and group. Null in RocketMQ 4, which has no POP. */
+    private final ReflectiveAccess.@Nullable Call modes;
+
+    /** Null on a slave. What a master gets later does not count, because it may have dropped checkpoints by then. */
+    private volatile @Nullable Names atPromotion;
+
+    private final class Names {
+        final Set<String> topics = new HashSet<>(
+                controller.getTopicConfigManager().getTopicConfigTable().keySet());
+        final Set<String> groups = new HashSet<>(controller
+                .getSubscriptionGroupManager()
+                .getSubscriptionGroupTable()
+                .keySet());
+        final boolean createsGroups = controller.getBrokerConfig().isAutoCreateSubscriptionGroup();
+
+        boolean include(String row) {
+            String topic = RetryTopics.sourceOf(row);
+            return (topics.contains(topic) || RetryTopics.isCreatedOnDemand(topic))
+                    && (createsGroups || groups.contains(RowNames.group(row)));
+        }
+    }
+
+    public RocketMqCatalog(BrokerController controller, BrokerOffsets offsets, RocketMqLog log) {
+        this.controller = controller;
+        this.offsets = offsets;
+        this.retryTopics = new RetryTopics(controller, offsets, log);
+        Object assignments = ReflectiveAccess.getIfPresent(controller, "getQueryAssignmentProcessor");
+        this.modes = assignments == null
+                ? null
+                : ReflectiveAccess.method(
+                        ReflectiveAccess.get(assignments, "getMessageRequestModeManager"), "getMessageRequestModeMap");
+    }
+
+    /** Must be polled by one thread. */
+    public void follow(Role role) {
+        if (role.equals(Role.SLAVE) || role.equals(Role.STARTING)) {
+            atPromotion = null;
+        } else if (atPromotion == null) {
+            atPromotion = new Names();
+        }
+    }
+
+    private Names names() {
+        Names fixed = atPromotion;
+        return fixed != null ? fixed : new Names();
+    }
+
+    @Override
+    public long popModes() {
+        return modes == null ? 0 : PopModes.digest((Map<?, ?>) modes.get());
+    }
+
+    @Override
+    public Set<String> uncopied(Collection<Row> rows, long itsPopModes) {
+        if (rows.isEmpty() || !mayHaveCheckpoints()) {
+            return Collections.emptySet();
+        }
+        Names names = names();
+        boolean lacksModes = itsPopModes != 0 && itsPopModes != popModes();
+        return rows.stream()
+                .filter(row -> (lacksModes || !names.include(row.key())) && isAhead(row))
+                .map(Row::key)
+                .collect(Collectors.toSet());
+    }
+
+    /** A checkpoint waits as a timer message, unless it is due at once. */
+    private boolean mayHaveCheckpoints() {
+        if (modes == null) {
+            return false;
+        }
+        String revive = "rmq_sys_REVIVE_LOG_" + controller.getBrokerConfig().getBrokerClusterName();
+        return retryTopics.hasMessages("rmq_sys_wheel_timer", 0)
+                || IntStream.range(0, controller.getBrokerConfig().getReviveQueueNum())
+                        .anyMatch(queueId -> retryTopics.hasMessages(revive, queueId));
+    }
+
+    private boolean isAhead(Row row) {
+        Map<Integer, Long> own = Rows.valid(offsets.rows().get(row.key()));
+        return IntStream.range(0, row.size())
+                .anyMatch(i -> !row.held(i) && row.offset(i) > own.getOrDefault(row.queueId(i), 0L));
+    }
+
+    @Override
+    public void restoreTopics(Set<String> rows, long topicDeletedPosition) {
+        retryTopics.restore(rows, names()::include, topicDeletedPosition);
+    }
+}

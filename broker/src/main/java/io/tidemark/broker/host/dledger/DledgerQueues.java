@@ -1,0 +1,151 @@
+package io.tidemark.broker.host.dledger;
+
+import io.tidemark.broker.host.log.RocketMqLog;
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.remoting.StockProcessor;
+import io.tidemark.broker.member.Gap;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.wire.Forecast;
+import io.tidemark.broker.wire.Uncovered;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileLock;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.topic.TopicValidator;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.logfile.MappedFile;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the {@link QueueRepair} and the {@link QueueCheck} in a broker, and reports their results. Needs RocketMQ 5.2.0. Thread-safe. */
+public final class DledgerQueues {
+    private final BrokerController controller;
+    private final DledgerStore log;
+    private final QueueCheck check;
+    private final PluginLog logger;
+    private long saved;
+    private long missing;
+    private volatile @Nullable Throwable failure;
+
+    public DledgerQueues(BrokerController controller, boolean observes, PluginLog logger) throws IOException {
+        DefaultMessageStore store = RocketMqLog.storeOf(controller);
+        this.controller = controller;
+        this.logger = logger;
+        this.log = new DledgerStore(store, logger::warn);
+        this.check = new QueueCheck(
+                log,
+                topic -> TopicValidator.isSystemTopic(topic)
+                        || controller.getTopicConfigManager().selectTopicConfig(topic) != null);
+        // RocketMQ takes this lock only later. Closing a second channel of the file would release the process's locks.
+        try (FileLock lock = ((RandomAccessFile) ReflectiveAccess.field(store, "lockFile"))
+                .getChannel()
+                .tryLock(0, 1, false)) {
+            if (lock == null) {
+                throw new IOException("another process has locked " + log.file("lock") + "; run one broker on a store");
+            }
+            repairAndCheck(observes);
+        }
+        recordDeletions(
+                RequestCode.DELETE_TOPIC_IN_BROKER,
+                RequestCode.DELETE_TOPIC_IN_BROKER_LIST,
+                RequestCode.CLEAN_UNUSED_TOPIC);
+        if (!log.usesRocksDb) { // which indexes asynchronously
+            store.addDispatcher(message -> {
+                try {
+                    check.check(message);
+                } catch (RuntimeException | LinkageError e) {
+                    fail(e);
+                }
+            });
+        }
+    }
+
+    private void repairAndCheck(boolean observes) {
+        try {
+            saved = observes ? 0 : new QueueRepair(log).run();
+            if (saved > 0) {
+                // These services have lowered their offsets to the short queues, and would deliver messages twice.
+                controller.getScheduleMessageService().load();
+                TimerMessageStore timers = controller.getTimerMessageStore();
+                if (timers != null) {
+                    // Its recovery expects the files as they are after a load, and finds their end itself.
+                    List<MappedFile> files =
+                            timers.getTimerLog().getMappedFileQueue().getMappedFiles();
+                    files.forEach(file -> file.setWrotePosition(file.getFileSize()));
+                    timers.recover();
+                }
+            }
+            missing = check.checkStore();
+        } catch (IOException | RuntimeException | LinkageError e) {
+            fail(e);
+        }
+    }
+
+    private void fail(Throwable cause) {
+        if (failure == null) {
+            failure = cause;
+            logger.error("cannot repair or check the queues, so this member counts as damaged", cause);
+        }
+    }
+
+    private void recordDeletions(int... codes) {
+        for (int code : codes) {
+            StockProcessor.of(controller, code)
+                    .forEach(stock -> stock.wrap((connection, request) -> {
+                        Set<String> topics =
+                                new HashSet<>(log.store.getConsumeQueueTable().keySet());
+                        long logEnd = log.store.getConfirmOffset();
+                        try {
+                            return stock.processor.processRequest(connection, request);
+                        } finally {
+                            topics.removeIf(log.store.getConsumeQueueTable()::containsKey);
+                            log.recordDeletion(topics, logEnd);
+                        }
+                    }));
+        }
+    }
+
+    /** Passes the kind and the text of each result of the start to the history. */
+    public void recordIn(BiConsumer<String, String> history) {
+        String facts = " (member=" + controller.getBrokerAddr() + " messages=";
+        if (saved > 0) {
+            history.accept(
+                    "repaired-queues", "saved " + saved + " messages that the queues had lost" + facts + saved + ")");
+        }
+        if (missing > 0) {
+            history.accept("damaged-queues", missing + " messages are missing or misplaced" + facts + missing + ")");
+        }
+    }
+
+    public boolean areDamaged() {
+        return failure != null || !check.damagedTopics().isEmpty();
+    }
+
+    public Forecast amend(Forecast forecast) {
+        if (!areDamaged()) {
+            return forecast;
+        }
+        return forecast.unprotected(
+                "damaged-queues",
+                failure != null
+                        ? "The plug-in cannot repair or check the queues (" + failure + ")."
+                        : "The queues lack messages of the log, which the member skips as leader. Topics: "
+                                + String.join(", ", check.damagedTopics()) + ".",
+                "Before it leads: stop it, delete consumequeue and abort from its store, and start it once with"
+                        + " recheckReputOffsetFromCq=true. Read docs/operating/dledger.md first.");
+    }
+
+    public void addGaps(List<Uncovered> found) {
+        if (log.usesRocksDb) {
+            found.add(Gap.ROCKSDB_QUEUES.found());
+        }
+        check.topicsWithReusedOffsets().stream()
+                .findFirst()
+                .ifPresent(topic -> found.add(Gap.REUSED_OFFSETS.found("One such topic is " + topic + ".")));
+    }
+}

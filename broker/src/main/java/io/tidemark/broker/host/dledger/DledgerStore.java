@@ -1,0 +1,118 @@
+package io.tidemark.broker.host.dledger;
+
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.member.LineFile;
+import java.io.File;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.SelectMappedBufferResult;
+import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.apache.rocketmq.store.queue.CqUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The messages of a DLedger member's log that belong in its queues: those that are committed and not deleted. Thread-safe. */
+final class DledgerStore {
+    /** Less than the smallest entry of the log. */
+    private static final int HASHED_BYTES = 128;
+
+    final DefaultMessageStore store;
+    final boolean usesRocksDb;
+    final boolean beganWithoutQueues;
+
+    /** The end of the log at each topic's last deletion. The topic table cannot tell a deleted topic from one not copied yet. */
+    private final Map<String, Long> deletions = new ConcurrentHashMap<>();
+
+    private final LineFile deletionFile;
+
+    DledgerStore(DefaultMessageStore store, Consumer<String> warnings) {
+        this.store = store;
+        this.usesRocksDb = store.getMessageStoreConfig().isEnableRocksDBStore()
+                || ReflectiveAccess.isTrue(store.getMessageStoreConfig(), "isRocksdbCQDoubleWriteEnable");
+        this.beganWithoutQueues = Arrays.equals(file("consumequeue").list(), new String[0]);
+        this.deletionFile = new LineFile(file("tidemark.deleted").toPath(), "deleted messages can return", warnings);
+        for (String line : deletionFile.read(Integer.MAX_VALUE)) {
+            String[] fields = line.split(" ", -1);
+            if (line.matches("\\S+ \\d{1,18} -?\\d+") && line.equals(line(fields[0], Long.parseLong(fields[1])))) {
+                deletions.put(fields[0], Long.parseLong(fields[1]));
+            }
+        }
+    }
+
+    File file(String name) {
+        return new File(store.getMessageStoreConfig().getStorePathRootDir(), name);
+    }
+
+    synchronized void recordDeletion(Set<String> topics, long logEnd) {
+        topics.forEach(topic -> deletions.put(topic, logEnd));
+        deletionFile.write(deletions.keySet().stream()
+                .map(topic -> line(topic, deletedBefore(topic)))
+                .collect(Collectors.toList()));
+    }
+
+    /** The line has a hash of the bytes before the position, so it ends when they expire, and means nothing for another log. */
+    private String line(String topic, long position) {
+        SelectMappedBufferResult bytes = store.selectOneMessageByOffset(position - HASHED_BYTES, HASHED_BYTES);
+        if (bytes == null) {
+            return "";
+        }
+        try {
+            return topic + " " + position + " " + bytes.getByteBuffer().hashCode();
+        } finally {
+            bytes.release();
+        }
+    }
+
+    long deletedBefore(String topic) {
+        return deletions.getOrDefault(topic, 0L);
+    }
+
+    List<ConsumeQueueInterface> queues() {
+        return store.getConsumeQueueTable().values().stream()
+                .flatMap(topic -> topic.values().stream())
+                .collect(Collectors.toList());
+    }
+
+    /** Returns a message's queue without creating it. With RocksDB, a queue is only a view. */
+    @Nullable
+    ConsumeQueueInterface queueOf(DispatchRequest message) {
+        if (usesRocksDb) {
+            return store.findConsumeQueue(message.getTopic(), message.getQueueId());
+        }
+        Map<Integer, ConsumeQueueInterface> topic = store.getConsumeQueueTable().get(message.getTopic());
+        return topic == null ? null : topic.get(message.getQueueId());
+    }
+
+    /** Returns an entry, or null. A queue that begins late has placeholders before its first entry. */
+    static @Nullable CqUnit entry(@Nullable ConsumeQueueInterface queue, long offset) {
+        CqUnit entry = queue == null || offset < 0 || offset >= queue.getMaxOffsetInQueue() ? null : queue.get(offset);
+        return entry == null || entry.getSize() == Integer.MAX_VALUE ? null : entry;
+    }
+
+    /** Reads the messages from the start of a log entry on, without their bodies. */
+    void read(long from, Consumer<DispatchRequest> reader) {
+        for (long position = Math.max(from, store.getMinPhyOffset()); position < store.getConfirmOffset(); ) {
+            SelectMappedBufferResult bytes = store.getCommitLog().getData(position);
+            DispatchRequest message = null;
+            if (bytes != null) {
+                message = store.getCommitLog().checkMessageAndReturnSize(bytes.getByteBuffer(), false, false, false);
+                bytes.release();
+            }
+            if (message == null || !message.isSuccess()) {
+                throw new IllegalStateException("the log has no readable entry at position=" + position);
+            }
+            // Only the buffer's size includes DLedger's header. A size of 0 ends a file.
+            int size = Math.max(message.getBufferSize(), message.getMsgSize());
+            if (size > 0 && position >= deletedBefore(message.getTopic())) {
+                reader.accept(message);
+            }
+            position = size > 0 ? position + size : store.getCommitLog().rollNextFile(position);
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package io.tidemark.broker.host.offsets;
+
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.resets.ConsumerResets;
+import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.table.RowNames;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.jspecify.annotations.Nullable;
+
+/** The table of the broker's stock {@code ConsumerOffsetManager}. Changes go through its methods, so that RocksDB follows. */
+public final class StockOffsetTable implements BrokerOffsets {
+    private static final String COMMITTER = "tidemark";
+
+    private final ConsumerOffsetManager manager;
+    private final ObservedTable table;
+    private final ReflectiveAccess.@Nullable Call removeStored;
+    private final ConsumerResets resets;
+
+    /** Whether the manager saves each commit instead of the whole table. */
+    private final boolean savesOnlyCommits;
+
+    /** The plug-in's row as such a manager has saved it. Guarded by the {@link TableMark}. */
+    private Map<Integer, Long> savedFields = Collections.emptyMap();
+
+    private volatile Runnable beforeWrite = () -> {};
+    private volatile ResetListener resetListener = (row, before, after, change) -> change.run();
+
+    /** Is told of a reset before it is made, and must run {@code change}, which makes it. The maps are by queue id. */
+    public interface ResetListener {
+        void reset(String row, Map<Integer, Long> before, Map<Integer, Long> after, Runnable change);
+    }
+
+    /** Must be called after the broker has loaded its offsets, and before it starts. */
+    public StockOffsetTable(BrokerController controller, ConsumerResets resets) {
+        this.manager = controller.getConsumerOffsetManager();
+        this.table = new ObservedTable(manager, manager.getOffsetTable());
+        // The parameter is a ConcurrentHashMap in RocketMQ 4.
+        ReflectiveAccess.Call setter =
+                ReflectiveAccess.optionalMethod(manager, "setOffsetTable", ConcurrentHashMap.class);
+        (setter != null ? setter : ReflectiveAccess.method(manager, "setOffsetTable", ConcurrentMap.class))
+                .invoke(table);
+        this.removeStored = ReflectiveAccess.optionalMethod(manager, "removeConsumerOffset", String.class);
+        this.resets = resets;
+        this.savesOnlyCommits = Objects.equals(
+                        ReflectiveAccess.getIfPresent(controller.getBrokerConfig(), "getConfigManagerVersion"), "v2")
+                || ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isPersistConsumerOffsetIncrementally");
+    }
+
+    /** Returns the file in which the manager keeps its table, or null if it uses RocksDB. */
+    @Nullable
+    public Path file() {
+        String type = manager.getClass().getSimpleName();
+        return type.startsWith("RocksDB") || type.endsWith("V2") ? null : Paths.get(manager.configFilePath());
+    }
+
+    /** Sets what runs before each write of the offset file, and before each save to RocksDB that the plug-in asks for. */
+    public void beforeWrites(Runnable action) {
+        beforeWrite = action;
+    }
+
+    /** Announces each save of the offset file. After an internal error, the broker saves as a stock broker does. */
+    public void announceSavesTo(Replicator replicator) {
+        if (file() != null) {
+            table.onSave(snapshot -> {
+                try {
+                    Map<String, ConcurrentMap<Integer, Long>> rows = replicator.beforeSave(snapshot);
+                    beforeWrite.run();
+                    return rows;
+                } catch (RuntimeException | Error e) {
+                    replicator.failed(e);
+                    return table;
+                }
+            });
+        }
+    }
+
+    @Override
+    public Map<String, ? extends Map<Integer, Long>> rows() {
+        return table;
+    }
+
+    @Override
+    public void commit(String row, int queueId, long offset) {
+        manager.commitOffset(COMMITTER, RowNames.group(row), RowNames.topic(row), queueId, offset);
+    }
+
+    @Override
+    public boolean replace(String row, @Nullable Map<Integer, Long> expected, Map<Integer, Long> next) {
+        ConcurrentMap<Integer, Long> fields = new ConcurrentHashMap<>(next);
+        if (!fields.equals(table.compute(row, (name, now) -> Objects.equals(now, expected) ? fields : now))) {
+            return false;
+        }
+        if (savesOnlyCommits) {
+            // Such a manager may save field by field. The mark is the first field, and must not be ahead of its copy.
+            new TreeMap<>(next).descendingMap().forEach((field, value) -> {
+                if (!value.equals(savedFields.get(field))) {
+                    commit(row, field, value);
+                }
+            });
+            savedFields = next;
+        }
+        return true;
+    }
+
+    @Override
+    public Set<String> takeCopied() {
+        return table.takeCopied();
+    }
+
+    @Override
+    public void remove(String row) {
+        Map<Integer, Long> removed = table.remove(row);
+        if (removed != null) {
+            removed.keySet().forEach(queueId -> cancelReset(row, queueId));
+            if (removeStored != null) {
+                removeStored.invoke(row);
+            }
+        }
+    }
+
+    @Override
+    public void reset(String row, Map<Integer, Long> offsets) {
+        Map<Integer, Long> live = table.get(row);
+        Map<Integer, Long> before = live == null ? Collections.emptyMap() : new HashMap<>(live);
+        resetListener.reset(row, before, offsets, () -> {
+            offsets.forEach((queueId, offset) -> commit(row, queueId, offset));
+            resets.redirect(row, offsets);
+        });
+    }
+
+    public void onReset(ResetListener listener) {
+        resetListener = listener;
+    }
+
+    @Override
+    public boolean isResetPending(String row, int queueId) {
+        return resets.isPending(row, queueId);
+    }
+
+    @Override
+    public void cancelReset(String row, int queueId) {
+        resets.cancel(row, queueId);
+    }
+
+    @Override
+    public void persist() {
+        if (savesOnlyCommits) {
+            // A slave copies its master's rows into memory only, so they would be missing after a restart.
+            rows().forEach((row, positions) -> {
+                if (RowNames.isReplicated(row) && !RowNames.topic(row).isEmpty()) {
+                    positions.forEach((queueId, offset) -> commit(row, queueId, offset));
+                }
+            });
+        }
+        flush();
+    }
+
+    @Override
+    public void flush() {
+        if (file() == null) {
+            beforeWrite.run();
+        }
+        manager.persist();
+    }
+}

@@ -1,0 +1,134 @@
+package io.tidemark.broker.host.progress;
+
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.sync.port.Cursor;
+import io.tidemark.broker.sync.port.OwnService;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.function.Supplier;
+import org.apache.rocketmq.store.MessageStore;
+import org.apache.rocketmq.store.timer.TimerCheckpoint;
+import org.apache.rocketmq.store.timer.TimerMessageStore;
+import org.apache.rocketmq.store.timer.TimerRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The broker's delivery of timer messages, which POP's checkpoints are too. The cursor is a time and a log position: the log has a copy
+ * of each timer message that is due before that time and is stored before that position. Must not be loaded in RocketMQ 4.9.
+ *
+ * <p>The broker's wheel and its two numbers are never changed, because a step forward would lose each message that the wheel lacks. The
+ * broker resumes as a stock broker does, and {@link TimerDeliveries} leaves out each single copy that the log already has.
+ */
+public final class TimerMessages implements OwnService {
+    private static final String QUEUE_FIELD = "dequeuePutQueue";
+
+    private final TimerMessageStore timers;
+    private final TimerCheckpoint saved;
+    private final MessageStore store;
+    private final Supplier<@Nullable Object> state;
+    private final Supplier<@Nullable Object> isMaster;
+    private final ReflectiveAccess.@Nullable Call usesRocksDb;
+    private final TimerDeliveries deliveries;
+    private volatile boolean holds;
+
+    private TimerMessages(TimerMessageStore timers, MessageStore store) {
+        this.timers = timers;
+        this.saved = (TimerCheckpoint) ReflectiveAccess.field(timers, "timerCheckpoint");
+        this.store = store;
+        this.state = reader("state");
+        this.isMaster = reader("shouldRunningDequeue");
+        this.usesRocksDb = ReflectiveAccess.optionalMethod(store.getMessageStoreConfig(), "isTimerRocksDBEnable");
+        int capacity = ((BlockingQueue<?>) ReflectiveAccess.field(timers, QUEUE_FIELD)).remainingCapacity();
+        this.deliveries = new TimerDeliveries(capacity, this::delivers, this::uncount);
+    }
+
+    /** Replaces the queue of a {@code TimerMessageStore} that has not started. */
+    public static OwnService install(Object timers, MessageStore store) {
+        TimerMessages service = new TimerMessages((TimerMessageStore) timers, store);
+        ReflectiveAccess.set(timers, QUEUE_FIELD, service.deliveries);
+        return service;
+    }
+
+    /** Fails now if RocketMQ lacks the field. */
+    private Supplier<@Nullable Object> reader(String field) {
+        ReflectiveAccess.field(timers, field);
+        return ReflectiveAccess.optionalField(timers, field);
+    }
+
+    private boolean delivers() {
+        return Objects.equals(isMaster.get(), true) && Objects.equals(state.get(), TimerMessageStore.RUNNING);
+    }
+
+    /** Takes a message out of the broker's count of waiting ones, which has only those that entered the wheel. */
+    private void uncount(TimerRequest request) {
+        if (request.getEnqueueTime() != Long.MAX_VALUE) {
+            timers.addMetric(request.getMsg(), -1);
+        }
+    }
+
+    @Override
+    public String name() {
+        return "timer";
+    }
+
+    @Override
+    public Cursor cursor() {
+        long millis = timers.getCommitReadTimeMs();
+        long offset = timers.getCommitQueueOffset();
+        // A stopping broker drops its requests, and then counts them as done. So this check follows the reads.
+        if (delivers() && !deliveries.isHeld()) {
+            return deliveries.trim(cursor(millis, offset));
+        }
+        return savedCursor();
+    }
+
+    /** Returns where the broker starts to deliver. */
+    private Cursor savedCursor() {
+        long offset = Math.min(timers.getCommitQueueOffset(), saved.getMasterTimerQueueOffset());
+        return cursor(saved.getLastReadTimeMs(), offset);
+    }
+
+    /** @param offset that of the next message in the timer topic */
+    private Cursor cursor(long millis, long offset) {
+        // The position is 0 if the queue lacks the message.
+        return offset <= 0 || usesRocksDb()
+                ? Cursor.START
+                : new Cursor(millis, store.getCommitLogOffsetInQueue(TimerMessageStore.TIMER_TOPIC, 0, offset - 1) + 1);
+    }
+
+    private boolean usesRocksDb() {
+        return usesRocksDb != null && (Boolean) usesRocksDb.get();
+    }
+
+    @Override
+    public Cursor resumeAt(Cursor stored, long checkpoint) {
+        return stored.second > checkpoint || usesRocksDb() ? Cursor.START : stored;
+    }
+
+    @Override
+    public void advance(Cursor cursor) {
+        if (delivers()) {
+            deliveries.skip(cursor);
+        }
+    }
+
+    @Override
+    public void holdStarts() {
+        holds = true;
+    }
+
+    @Override
+    public boolean isWaiting() {
+        boolean delivers = delivers();
+        if (holds && !delivers) {
+            deliveries.hold();
+        }
+        return delivers && deliveries.isHeld();
+    }
+
+    @Override
+    public void release() {
+        deliveries.release();
+        deliveries.pass(savedCursor());
+    }
+}

@@ -1,0 +1,69 @@
+package io.tidemark.broker.host.remoting;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.remoting.RemotingServer;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.Nullable;
+
+/** RocketMQ's own processor of one request code on one port, with its executor. */
+public final class StockProcessor {
+    public final NettyRequestProcessor processor;
+    public final ExecutorService executor;
+
+    /** Whether the code has no processor of its own. */
+    public final boolean isFallback;
+
+    private final RemotingServer server;
+    private final int code;
+
+    /** Handles a request and returns its response, or returns null if the response is written later. */
+    public interface Wrapper {
+        @Nullable
+        RemotingCommand process(ChannelHandlerContext connection, RemotingCommand request) throws Exception;
+    }
+
+    private StockProcessor(RemotingServer server, int code) {
+        Object own =
+                ReflectiveAccess.method(server, "getProcessorPair", int.class).invoke(code);
+        Object pair = own != null
+                ? own
+                : ReflectiveAccess.field(server, "defaultRequestProcessorPair", "defaultRequestProcessor");
+        this.processor = (NettyRequestProcessor) ReflectiveAccess.get(pair, "getObject1");
+        this.executor = (ExecutorService) ReflectiveAccess.get(pair, "getObject2");
+        this.isFallback = own == null;
+        this.server = server;
+        this.code = code;
+    }
+
+    /** Returns the processors of both of the broker's ports. */
+    public static List<StockProcessor> of(BrokerController controller, int code) {
+        Object fast = ReflectiveAccess.getIfPresent(controller, "getFastRemotingServer");
+        RemotingServer fastServer =
+                (RemotingServer) (fast != null ? fast : ReflectiveAccess.field(controller, "fastRemotingServer"));
+        return Arrays.asList(
+                new StockProcessor(controller.getRemotingServer(), code), new StockProcessor(fastServer, code));
+    }
+
+    /** Sends the requests to a wrapper from now on, on the same executor. */
+    public void wrap(Wrapper wrapper) {
+        NettyRequestProcessor wrapped = new NettyRequestProcessor() {
+            @Override
+            public @Nullable RemotingCommand processRequest(ChannelHandlerContext connection, RemotingCommand request)
+                    throws Exception {
+                return wrapper.process(connection, request);
+            }
+
+            @Override
+            public boolean rejectRequest() {
+                return processor.rejectRequest();
+            }
+        };
+        server.registerProcessor(code, wrapped, executor);
+    }
+}

@@ -1,0 +1,98 @@
+package io.tidemark.broker.host.replicas;
+
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.member.Replication;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The connections of RocketMQ's HA service, with or without a controller. */
+public final class HaReplication implements Replication {
+    /** RocketMQ takes any eight bytes for a slave's offset. The text that a port scanner sends gives at least this. */
+    private static final long IMPLAUSIBLE_OFFSET = 1L << 56;
+
+    private final Object service;
+    private final Supplier<@Nullable Object> client;
+
+    public HaReplication(Object service) {
+        this.service = service;
+        this.client = ReflectiveAccess.optionalField(service, "haClient");
+    }
+
+    @Override
+    public String link() {
+        Socket socket = toMaster();
+        return socket == null ? "" : name(socket.getLocalAddress(), socket.getLocalPort());
+    }
+
+    @Override
+    public Map<String, Long> peers() {
+        Map<String, Long> peers = new LinkedHashMap<>();
+        Socket master = toMaster();
+        if (master != null) {
+            peers.put(name(master.getInetAddress(), master.getPort()), 0L);
+        }
+        for (Object connection : connections()) {
+            Socket slave = socketOf(connection);
+            long acknowledged = (Long) ReflectiveAccess.field(connection, "slaveAckOffset");
+            // A health check of the port never acknowledges an offset.
+            if (slave != null && acknowledged >= 0 && acknowledged < IMPLAUSIBLE_OFFSET) {
+                Object reader = ReflectiveAccess.field(connection, "readSocketService");
+                peers.put(name(slave.getInetAddress(), slave.getPort()), (Long)
+                        ReflectiveAccess.field(reader, "lastReadTimestamp"));
+            }
+        }
+        return peers;
+    }
+
+    /**
+     * Returns the highest log position that a connected slave has acknowledged, or -1.
+     *
+     * @param startMax leaves out the slaves whose logs were longer than this when they connected
+     */
+    public long acknowledgedEnd(long startMax) {
+        long end = -1;
+        for (Object connection : connections()) {
+            long start = (Long) ReflectiveAccess.field(connection, "slaveRequestOffset");
+            long acknowledged = (Long) ReflectiveAccess.field(connection, "slaveAckOffset");
+            if (start >= 0 && start <= startMax && acknowledged < IMPLAUSIBLE_OFFSET) {
+                end = Math.max(end, acknowledged);
+            }
+        }
+        return end;
+    }
+
+    /** Returns the log position at which the newest epoch begins, or null without one. Needs a controller. */
+    @Nullable
+    public Long epochStart() {
+        List<?> epochs = (List<?>) ReflectiveAccess.get(service, "getEpochEntries");
+        return epochs.isEmpty() ? null : (Long) ReflectiveAccess.get(epochs.get(epochs.size() - 1), "getStartOffset");
+    }
+
+    private Object[] connections() {
+        List<?> connections = (List<?>) ReflectiveAccess.field(service, "connectionList");
+        synchronized (connections) {
+            return connections.toArray();
+        }
+    }
+
+    private @Nullable Socket toMaster() {
+        Object current = client.get();
+        return current == null ? null : socketOf(current);
+    }
+
+    private static @Nullable Socket socketOf(Object owner) {
+        SocketChannel channel = (SocketChannel)
+                ReflectiveAccess.optionalField(owner, "socketChannel").get();
+        return channel != null && channel.isOpen() && channel.isConnected() ? channel.socket() : null;
+    }
+
+    private static String name(InetAddress host, int port) {
+        return host.getHostAddress() + ":" + port;
+    }
+}

@@ -1,0 +1,18 @@
+package io.tidemark.broker.host.replicas;
+
+import io.tidemark.broker.member.Replication;
+import java.util.Collections;
+import java.util.Map;
+
+/** A store without an HA service, as with {@code duplicationEnable=true}. */
+public final class NoReplication implements Replication {
+    @Override
+    public String link() {
+        return "";
+    }
+
+    @Override
+    public Map<String, Long> peers() {
+        return Collections.emptyMap();
+    }
+}

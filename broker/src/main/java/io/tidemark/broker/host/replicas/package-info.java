@@ -1,0 +1,5 @@
+/** Reads the broker's replication connections, and helps a deposed master find its successor. Internal. */
+@NullMarked
+package io.tidemark.broker.host.replicas;
+
+import io.tidemark.broker.NullMarked;

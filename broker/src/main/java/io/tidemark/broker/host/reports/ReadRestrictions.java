@@ -1,0 +1,67 @@
+package io.tidemark.broker.host.reports;
+
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.wire.QueueCause;
+import java.lang.reflect.Method;
+import java.util.Map;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.constant.PermName;
+import org.jspecify.annotations.Nullable;
+
+/** The settings with which a broker rejects a group's pulls and POPs. Only the thread {@code tidemark-report} uses it. */
+final class ReadRestrictions {
+    /** The index of the read permission among those that {@code mqadmin} can withdraw from a group for one topic. */
+    private static final int READ_INDEX = 2;
+
+    private final BrokerController controller;
+
+    /** Null in RocketMQ 4.9. */
+    private final ReflectiveAccess.@Nullable Call isForbidden;
+
+    /** The class of a group's settings is in a different package in each major version. */
+    private @Nullable Method isEnabled;
+
+    ReadRestrictions(BrokerController controller) {
+        this.controller = controller;
+        this.isForbidden = ReflectiveAccess.optionalMethod(
+                controller.getSubscriptionGroupManager(), "getForbidden", String.class, String.class, int.class);
+    }
+
+    /** Returns the first setting that keeps a group from reading a topic, or null if there is none. */
+    @Nullable
+    QueueCause find(String topic, String group) {
+        Object settings = settings(group);
+        if (settings == null && isMissing(group)) {
+            return QueueCause.GROUP_MISSING;
+        }
+        if (settings != null && !isEnabled(settings)) {
+            return QueueCause.PAUSED;
+        }
+        TopicConfig config = controller.getTopicConfigManager().selectTopicConfig(topic);
+        boolean forbidden = !PermName.isReadable(controller.getBrokerConfig().getBrokerPermission())
+                || (config != null && !PermName.isReadable(config.getPerm()))
+                || (isForbidden != null && (Boolean) isForbidden.get(group, topic, READ_INDEX));
+        return forbidden ? QueueCause.READ_FORBIDDEN : null;
+    }
+
+    /** Whether the broker lacks a group, and does not create it. */
+    boolean isMissing(String group) {
+        return !controller.getBrokerConfig().isAutoCreateSubscriptionGroup() && settings(group) == null;
+    }
+
+    /** Reads the table, because the manager's lookup would create the group. */
+    private @Nullable Object settings(String group) {
+        Map<String, ?> groups = controller.getSubscriptionGroupManager().getSubscriptionGroupTable();
+        return groups.get(group);
+    }
+
+    private boolean isEnabled(Object settings) {
+        try {
+            isEnabled = isEnabled == null ? settings.getClass().getMethod("isConsumeEnable") : isEnabled;
+            return (Boolean) isEnabled.invoke(settings);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read consumeEnable of a group", e);
+        }
+    }
+}

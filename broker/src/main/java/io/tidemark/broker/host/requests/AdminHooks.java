@@ -1,0 +1,302 @@
+package io.tidemark.broker.host.requests;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Collections.emptyMap;
+import static java.util.Collections.singletonMap;
+
+import io.tidemark.broker.host.offsets.PullOffsets;
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.remoting.Exchange;
+import io.tidemark.broker.lag.SentResets;
+import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.table.AdminChanges;
+import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.wire.AdminCommand;
+import io.tidemark.broker.wire.AdminCommand.Kind;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the requests with which admin tools reset, clone and delete offsets, and reports their changes. Thread-safe. */
+final class AdminHooks {
+    /** A queue and its offset in the response to a reset. The keys of that JSON object are objects, which may be quoted. */
+    private static final Pattern RESET_QUEUE = Pattern.compile("\"queueId\\\\?\":([0-9]{1,9})[^}]*}\"?:([0-9]{1,18})");
+
+    private final BrokerController controller;
+    private final Replicator replicator;
+    private final BrokerOffsets offsets;
+    private final ResetHooks sentResets;
+    private final AdminCommits commits;
+
+    AdminHooks(
+            BrokerController controller,
+            Replicator replicator,
+            BrokerOffsets offsets,
+            ResetHooks sentResets,
+            PullOffsets pulls) {
+        this.controller = controller;
+        this.replicator = replicator;
+        this.offsets = offsets;
+        this.sentResets = sentResets;
+        this.commits = new AdminCommits(offsets::rows, pulls::of);
+    }
+
+    @Nullable
+    RemotingCommand consumeStats(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        byte[] body = response == null ? null : response.getBody();
+        session(exchange).inspected(exchange.field("consumerGroup"), body == null ? "" : new String(body, UTF_8));
+        return response;
+    }
+
+    @Nullable
+    RemotingCommand searchOffset(Exchange exchange) throws Exception {
+        session(exchange).prepare();
+        return lookUp(exchange);
+    }
+
+    /** Handles a request whose response is an offset of a queue. */
+    @Nullable
+    RemotingCommand lookUp(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        AdminSession session = session(exchange);
+        if (response != null
+                && Exchange.succeeded(response)
+                && !session.inspectedGroup().isEmpty()) {
+            Object header = response.readCustomHeader();
+            Object offset = header == null ? null : ReflectiveAccess.getIfPresent(header, "getOffset");
+            if (offset != null) {
+                session.lookedUp(exchange.field("topic"), (int) exchange.number("queueId"), (Long) offset);
+            }
+        }
+        return response;
+    }
+
+    /**
+     * Processes a commit, and reports it if it carries out an admin's command.
+     *
+     * @param byTool whether the commit is synchronous, and its connection is not registered as a consumer of the group
+     */
+    @Nullable
+    RemotingCommand commit(Exchange exchange, String row, int queueId, long before, boolean byTool) throws Exception {
+        long offset = exchange.number("commitOffset");
+        AdminCommand own = byTool
+                ? commits.commandOf(
+                        session(exchange),
+                        row,
+                        queueId,
+                        offset,
+                        !exchange.field("bname").isEmpty())
+                : null;
+        AdminCommand command = own != null ? own : replicator.resetsInFlight().commandOf(row, queueId, before, offset);
+        try (AdminChanges.Request request =
+                command == null ? null : replicator.adminChanges().begin(row::equals)) {
+            RemotingCommand response = exchange.process();
+            // While a server-side reset is pending, the broker ignores commits, and says so only in the remark.
+            if (response == null || !Exchange.succeeded(response) || response.getRemark() != null) {
+                return response;
+            }
+            if (request != null && command != null) {
+                request.set(command, row, singletonMap(queueId, before), singletonMap(queueId, offset));
+                replicator.resetsInFlight().remove(row, queueId);
+            } else {
+                replicator.resetsInFlight().committed(row, queueId, offset);
+            }
+            if (byTool) {
+                session(exchange).committed(new AdminSession.Commit(row, queueId, before, offset, own));
+            }
+            return response;
+        }
+    }
+
+    @Nullable
+    RemotingCommand reset(Exchange exchange) throws Exception {
+        String group = exchange.field("group");
+        String row = RowNames.of(exchange.field("topic"), group);
+        AdminSession session = session(exchange);
+        session.prepare();
+        // The reset of a single queue begins with a commit of the new offset.
+        AdminSession.Commit first =
+                session.takeCommit(row, (int) exchange.number("queueId"), exchange.number("offset"));
+        AdminCommand command =
+                first != null && first.command != null ? first.command : session.single(Kind.RESET, AdminCommits.RESET);
+        session.end();
+        boolean serverSide = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isUseServerSideResetOffset");
+        replicator.beforeChange(row);
+        try (AdminChanges.Request request = replicator.adminChanges().begin(row::equals)) {
+            Map<Integer, Long> before = copy(row);
+            RemotingCommand response = exchange.process();
+            Map<Integer, Long> targets =
+                    response != null && Exchange.succeeded(response) ? resetOffsets(response.getBody()) : emptyMap();
+            Map<Integer, Long> moved = new TreeMap<>(serverSide ? targets : emptyMap());
+            if (first != null && first.command == null) {
+                before.put(first.queueId, first.before);
+                moved.putIfAbsent(first.queueId, first.after);
+            } else if (first != null && before.getOrDefault(first.queueId, -1L) == first.after) {
+                moved.remove(first.queueId);
+            }
+            if (!targets.isEmpty() && (serverSide || followsClientSideResets(group))) {
+                replicator.resetsInFlight().add(command, row, serverSide, before, targets);
+            }
+            sentResets.sent(
+                    row,
+                    before,
+                    targets,
+                    serverSide ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.ONLY_SENT);
+            request.set(command, row, before, moved);
+            if (Exchange.succeeded(response) && offsets.rows().containsKey(row)) {
+                replicator.reset(row);
+            }
+            return response;
+        }
+    }
+
+    /** Returns the new offsets in the response to a reset, by queue id. */
+    static Map<Integer, Long> resetOffsets(byte @Nullable [] body) {
+        Map<Integer, Long> targets = new TreeMap<>();
+        Matcher queue = RESET_QUEUE.matcher(body == null ? "" : new String(body, UTF_8));
+        while (queue.find()) {
+            targets.put(Integer.valueOf(queue.group(1)), Long.valueOf(queue.group(2)));
+        }
+        return targets;
+    }
+
+    /** Pull consumers ignore the broker's request, so their commits stay ordinary even if they reach its offset. */
+    private boolean followsClientSideResets(String group) {
+        ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
+        return consumers != null
+                && !String.valueOf(ReflectiveAccess.getIfPresent(consumers, "getConsumeType"))
+                        .equals("CONSUME_ACTIVELY");
+    }
+
+    /** A clone without a topic covers all topics of its source. */
+    @Nullable
+    RemotingCommand cloneGroup(Exchange exchange) throws Exception {
+        String topic = exchange.field("topic");
+        String group = exchange.field("destGroup");
+        Predicate<String> selected = row -> RowNames.group(row).equals(group)
+                && (topic.isEmpty() || RowNames.topic(row).equals(topic));
+        AdminSession session = session(exchange);
+        session.prepare();
+        replicator.beforeChange(RowNames.of(topic, group));
+        try (AdminChanges.Request request = replicator.adminChanges().begin(selected)) {
+            Map<String, Map<Integer, Long>> before = copy(selected);
+            Set<Object> old = Collections.newSetFromMap(new IdentityHashMap<>());
+            before.keySet().forEach(row -> old.add(offsets.rows().get(row)));
+            RemotingCommand response = exchange.process();
+            if (Exchange.succeeded(response)) {
+                AdminCommand command = session.single(Kind.CLONE, AdminCommits.cloneReason(exchange.field("srcGroup")));
+                copy(selected).forEach((row, after) -> {
+                    // The broker gives each row that it clones a new map. A commit changes the old one.
+                    if (!old.contains(offsets.rows().get(row))) {
+                        request.replaced(command, row, before.getOrDefault(row, emptyMap()), after);
+                        replicator.resetsInFlight().remove(row);
+                    }
+                    replicator.reset(row);
+                });
+            }
+            return response;
+        }
+    }
+
+    @Nullable
+    RemotingCommand deleteGroups(Exchange exchange, DeleteRequest groups) throws Exception {
+        Predicate<String> ofGroups = row -> groups.names.contains(RowNames.group(row));
+        Map<String, List<String>> rowsByGroup = rows(ofGroups).collect(Collectors.groupingBy(RowNames::group));
+        RemotingCommand response =
+                delete(exchange, Kind.DELETE, groups, "group deleted at the broker", ofGroups, Exchange::process);
+        for (String group : groups.names) {
+            Set<String> deleted = new HashSet<>(rowsByGroup.getOrDefault(group, Collections.emptyList()));
+            deleted.removeIf(offsets.rows()::containsKey);
+            if (!deleted.isEmpty() || (Exchange.succeeded(response) && groups.cleansOffsets)) {
+                replicator.deletedGroup(group, deleted);
+            }
+        }
+        return response;
+    }
+
+    /** Removes the offsets of deleted topics. RocketMQ 4.9 keeps them, and a new topic of the same name would start at them. */
+    @Nullable
+    RemotingCommand deleteTopics(Exchange exchange, DeleteRequest topics) throws Exception {
+        // The broker also deletes the retry topics of POP, whose names end with the topic's.
+        Predicate<String> affected = row -> topics.names.contains(RowNames.topic(row))
+                || (row.startsWith("%RETRY%") && topics.names.stream().anyMatch(topic -> row.contains(topic + '@')));
+        Set<String> deleted =
+                topics.names.stream().filter(this::hasTopic).collect(Collectors.toCollection(HashSet::new));
+        RemotingCommand response =
+                delete(exchange, Kind.REWIND, topics, "topic deleted at the broker", affected, same -> {
+                    RemotingCommand stock = exchange.process();
+                    if (Exchange.succeeded(stock)) {
+                        deleted.addAll(topics.names);
+                    } else {
+                        // A request can fail after it has deleted some topics.
+                        deleted.removeIf(this::hasTopic);
+                    }
+                    if (!replicator.observes()) {
+                        rows(row -> deleted.contains(RowNames.topic(row))).forEach(offsets::remove);
+                    }
+                    return stock;
+                });
+        deleted.forEach(replicator::deletedTopic);
+        return response;
+    }
+
+    private boolean hasTopic(String topic) {
+        return controller.getTopicConfigManager().selectTopicConfig(topic) != null;
+    }
+
+    private @Nullable RemotingCommand delete(
+            Exchange exchange,
+            Kind kind,
+            DeleteRequest subject,
+            String reason,
+            Predicate<String> affected,
+            Exchange.Handler handler)
+            throws Exception {
+        try (AdminChanges.Request request = replicator.adminChanges().begin(affected)) {
+            Map<String, Map<Integer, Long>> deleted = copy(affected);
+            RemotingCommand response = handler.handle(exchange);
+            deleted.keySet().removeIf(offsets.rows()::containsKey);
+            AdminCommand command =
+                    session(exchange).continued(kind, subject.names.toString(), reason, deleted.keySet());
+            deleted.forEach((row, before) -> {
+                request.replaced(command, row, before, emptyMap());
+                replicator.resetsInFlight().remove(row);
+            });
+            return response;
+        }
+    }
+
+    private static AdminSession session(Exchange exchange) {
+        return AdminSession.of(exchange.connection.channel());
+    }
+
+    private Stream<String> rows(Predicate<String> selected) {
+        return offsets.rows().keySet().stream().filter(selected);
+    }
+
+    private Map<String, Map<Integer, Long>> copy(Predicate<String> selected) {
+        Map<String, Map<Integer, Long>> rows = new TreeMap<>();
+        rows(selected).forEach(row -> rows.put(row, copy(row)));
+        return rows;
+    }
+
+    private Map<Integer, Long> copy(String row) {
+        Map<Integer, Long> live = offsets.rows().get(row);
+        return live == null ? new TreeMap<>() : new TreeMap<>(live);
+    }
+}

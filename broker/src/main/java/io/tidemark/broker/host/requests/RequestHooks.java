@@ -1,0 +1,263 @@
+package io.tidemark.broker.host.requests;
+
+import io.tidemark.broker.host.offsets.PullOffsets;
+import io.tidemark.broker.host.remoting.Exchange;
+import io.tidemark.broker.host.remoting.RuntimeInfo;
+import io.tidemark.broker.host.remoting.StockProcessor;
+import io.tidemark.broker.host.reports.Heartbeats;
+import io.tidemark.broker.host.resets.ConsumerResets;
+import io.tidemark.broker.lag.LagTracker;
+import io.tidemark.broker.sync.DelayedRequest;
+import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.table.CommitListener;
+import io.tidemark.broker.sync.table.RowNames;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wraps the broker's processors for the requests that the plug-in must delay or extend. The stock processors still do the
+ * work, on their own executors. A wrapper that must wait returns no response, and writes the response later.
+ */
+public final class RequestHooks {
+    private static final int QUERY_CONSUMER_OFFSET = 14;
+    private static final int UPDATE_CONSUMER_OFFSET = 15;
+    private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
+    private static final int GET_MAX_OFFSET = 30;
+    private static final int HEART_BEAT = 34;
+    private static final int DELETE_SUBSCRIPTIONGROUP = 207;
+    private static final int GET_CONSUME_STATS = 208;
+    private static final int DELETE_TOPIC_IN_BROKER = 215;
+    private static final int INVOKE_BROKER_TO_RESET_OFFSET = 222;
+    private static final int CLONE_GROUP_OFFSET = 314;
+    private static final int DELETE_TOPIC_IN_BROKER_LIST = 5_002;
+    private static final int DELETE_SUBSCRIPTION_GROUP_LIST = 5_003;
+    private static final int POP_MESSAGE = 200_050;
+
+    private final BrokerController controller;
+    private final Replicator replicator;
+    private final LagTracker lag;
+    private final Heartbeats heartbeats;
+    private final BrokerOffsets offsets;
+    private final ConsumerResets resets;
+    private final ResetHooks sentResets;
+    private final AdminHooks admin;
+    private final PluginLog logger;
+
+    public RequestHooks(
+            BrokerController controller,
+            Replicator replicator,
+            LagTracker lag,
+            Heartbeats heartbeats,
+            BrokerOffsets offsets,
+            ConsumerResets resets,
+            ResetHooks sentResets,
+            PullOffsets pulls,
+            PluginLog logger) {
+        this.controller = controller;
+        this.replicator = replicator;
+        this.lag = lag;
+        this.heartbeats = heartbeats;
+        this.offsets = offsets;
+        this.resets = resets;
+        this.sentResets = sentResets;
+        this.admin = new AdminHooks(controller, replicator, offsets, sentResets, pulls);
+        this.logger = logger;
+    }
+
+    /** Wraps the processors of both of the broker's ports. If it fails, it has wrapped none. */
+    public void install() {
+        List<Runnable> registrations = new ArrayList<>();
+        handlers().forEach((code, handler) -> {
+            for (StockProcessor stock : StockProcessor.of(controller, code)) {
+                if (!stock.isFallback || code != POP_MESSAGE) {
+                    registrations.add(() -> wrap(stock, handler));
+                }
+            }
+        });
+        registrations.forEach(Runnable::run);
+    }
+
+    private Map<Integer, Exchange.Handler> handlers() {
+        Map<Integer, Exchange.Handler> handlers = new HashMap<>();
+        handlers.put(QUERY_CONSUMER_OFFSET, this::query);
+        handlers.put(UPDATE_CONSUMER_OFFSET, this::commit);
+        handlers.put(POP_MESSAGE, this::pop);
+        handlers.put(HEART_BEAT, this::heartbeat);
+        handlers.put(RuntimeInfo.REQUEST_CODE, this::runtimeInfo);
+        handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, admin::searchOffset);
+        handlers.put(GET_MAX_OFFSET, admin::lookUp);
+        handlers.put(GET_CONSUME_STATS, admin::consumeStats);
+        handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
+        handlers.put(CLONE_GROUP_OFFSET, admin::cloneGroup);
+        handlers.put(
+                DELETE_SUBSCRIPTIONGROUP,
+                exchange -> admin.deleteGroups(exchange, DeleteRequest.ofHeader(exchange, "groupName")));
+        handlers.put(
+                DELETE_TOPIC_IN_BROKER,
+                exchange -> admin.deleteTopics(exchange, DeleteRequest.ofHeader(exchange, "topic")));
+        handlers.put(
+                DELETE_SUBSCRIPTION_GROUP_LIST,
+                exchange -> admin.deleteGroups(
+                        exchange, DeleteRequest.ofBody(exchange.request.getBody(), "groupNameList")));
+        handlers.put(
+                DELETE_TOPIC_IN_BROKER_LIST,
+                exchange ->
+                        admin.deleteTopics(exchange, DeleteRequest.ofBody(exchange.request.getBody(), "topicList")));
+        return handlers;
+    }
+
+    private void wrap(StockProcessor stock, Exchange.Handler handler) {
+        stock.wrap((connection, request) ->
+                new Exchange(connection, request, stock.processor, stock.executor, replicator, logger).handle(handler));
+    }
+
+    private @Nullable RemotingCommand query(Exchange exchange) throws Exception {
+        String row = exchange.row();
+        if (row == null) {
+            return exchange.process();
+        }
+        AdminSession.of(exchange.connection.channel()).markAsConsumer();
+        Exchange.Handler serve = same -> {
+            resets.beforeQuery(row, exchange.queueId());
+            sentResets.queried(row, exchange.queueId());
+            Long offset = replicator.offsetToServe(row, exchange.queueId());
+            return offset == null ? exchange.process() : OffsetResponses.offset(offset, null);
+        };
+        DelayedRequest delayed = exchange.delayed(serve, same -> OffsetResponses.askAgain(exchange.request));
+        return replicator.delayQuery(row, exchange.queueId(), delayed) ? null : serve.handle(exchange);
+    }
+
+    private @Nullable RemotingCommand pop(Exchange exchange) throws Exception {
+        String row = exchange.row();
+        if (row == null) {
+            return exchange.process();
+        }
+        lag.touch(row);
+        Exchange.Handler serve = same -> {
+            replicator.beforePop(row);
+            RemotingCommand response = exchange.process();
+            // After the processing, because a group's first POP creates its row.
+            lag.popped(row, isConsumer(exchange) ? null : exchange.connection.channel()::isActive);
+            lag.requested(row, exchange.queueId(), exchange.connection.channel());
+            return response;
+        };
+        Exchange.Handler reject =
+                same -> RemotingCommand.createResponseCommand(Exchange.SYSTEM_ERROR, OffsetResponses.NOT_LOADED);
+        return replicator.delay(exchange.delayed(serve, reject)) ? null : serve.handle(exchange);
+    }
+
+    private @Nullable RemotingCommand commit(Exchange exchange) throws Exception {
+        String row = exchange.row();
+        if (row == null || !RowNames.isReplicated(row)) {
+            return exchange.process();
+        }
+        int queueId = exchange.queueId();
+        boolean byTool = !exchange.request.isOnewayRPC() && !isConsumer(exchange);
+        if (!byTool && !sentResets.admitsCommit(exchange, row, queueId)) {
+            sawCommit(exchange, row, queueId);
+            return null;
+        }
+        replicator.beforeChange(row);
+        long before = offset(row, queueId);
+        RemotingCommand response = admin.commit(exchange, row, queueId, before, byTool);
+        if (!Exchange.succeeded(response)) {
+            return response;
+        }
+        if (byTool) {
+            lag.touch(row);
+        } else {
+            sawCommit(exchange, row, queueId);
+        }
+        boolean movedBack = offset(row, queueId) < before;
+        if (exchange.request.isOnewayRPC()) {
+            if (movedBack) {
+                replicator.movedBack(row);
+            }
+            replicator.committed(row, queueId, null);
+            return response;
+        }
+        resets.afterSynchronousCommit(row, queueId);
+
+        boolean byAdmin = byTool
+                && (movedBack || AdminSession.of(exchange.connection.channel()).isPrepared());
+        if (movedBack || byAdmin) {
+            replicator.reset(row);
+        }
+        if (replicator.observes()) {
+            replicator.committed(row, queueId, null);
+            return response;
+        }
+        replicator.committed(row, queueId, new CommitListener() {
+            @Override
+            public void durable() {
+                exchange.respond(response);
+            }
+
+            @Override
+            public void notStorable() {
+                if (replicator.isStrict()) {
+                    CommitListener.super.notStorable();
+                } else {
+                    exchange.respond(response);
+                }
+            }
+
+            /** An admin command stops at the first error, which would leave its reset half done. */
+            @Override
+            public void notDurable(String reason) {
+                exchange.respond(
+                        !replicator.isStrict() && (byAdmin || replicator.hasFailed())
+                                ? response
+                                : RemotingCommand.createResponseCommand(
+                                        Exchange.SYSTEM_ERROR,
+                                        "the broker has the offset, but it is not durable in Tidemark: " + reason));
+            }
+        });
+        return null;
+    }
+
+    private void sawCommit(Exchange exchange, String row, int queueId) {
+        lag.touch(row);
+        lag.requested(row, queueId, exchange.connection.channel());
+    }
+
+    private @Nullable RemotingCommand heartbeat(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        if (Exchange.succeeded(response)) {
+            heartbeats.record(exchange.connection.channel(), exchange.request);
+        }
+        return response;
+    }
+
+    private @Nullable RemotingCommand reset(Exchange exchange) throws Exception {
+        RemotingCommand response = admin.reset(exchange);
+        if (response != null && Exchange.succeeded(response)) {
+            lag.reset(
+                    RowNames.of(exchange.field("topic"), exchange.field("group")),
+                    AdminHooks.resetOffsets(response.getBody()));
+        }
+        return response;
+    }
+
+    private long offset(String row, int queueId) {
+        Map<Integer, Long> positions = offsets.rows().get(row);
+        return positions == null ? -1 : positions.getOrDefault(queueId, -1L);
+    }
+
+    private boolean isConsumer(Exchange exchange) {
+        ConsumerGroupInfo group = controller.getConsumerManager().getConsumerGroupInfo(exchange.field("consumerGroup"));
+        return group != null && group.getChannelInfoTable().containsKey(exchange.connection.channel());
+    }
+
+    private @Nullable RemotingCommand runtimeInfo(Exchange exchange) throws Exception {
+        return RuntimeInfo.with(replicator.statusFields(), exchange.process());
+    }
+}

@@ -1,0 +1,139 @@
+package io.tidemark.broker.host.requests;
+
+import io.tidemark.broker.host.offsets.PullOffsets;
+import io.tidemark.broker.host.remoting.Exchange;
+import io.tidemark.broker.host.remoting.StockProcessor;
+import io.tidemark.broker.lag.SentResets;
+import io.tidemark.broker.lag.SentResets.Commit;
+import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.table.AdminChanges;
+import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.wire.AdminCommand;
+import java.util.Collections;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.Nullable;
+
+/** Shows resets, pulls and commits to {@link SentResets}, and carries out its decisions. Thread-safe. */
+public final class ResetHooks {
+    private static final int PULL_MESSAGE = 11;
+    private static final int LITE_PULL_MESSAGE = 361;
+    private static final int FLAG_COMMIT = 0x1;
+
+    private final BrokerController controller;
+    private final Replicator replicator;
+    private final SentResets resets;
+    private final PullOffsets pulls;
+    private final Predicate<String> isStaticTopic;
+    private final PluginLog logger;
+
+    public ResetHooks(
+            BrokerController controller,
+            Replicator replicator,
+            SentResets resets,
+            PullOffsets pulls,
+            Predicate<String> isStaticTopic,
+            PluginLog logger) {
+        this.controller = controller;
+        this.replicator = replicator;
+        this.resets = resets;
+        this.pulls = pulls;
+        this.isStaticTopic = isStaticTopic;
+        this.logger = logger;
+    }
+
+    /** Wraps the processors of pulls. */
+    public void install() {
+        for (int code : new int[] {PULL_MESSAGE, LITE_PULL_MESSAGE}) {
+            for (StockProcessor stock : StockProcessor.of(controller, code)) {
+                if (!stock.isFallback) {
+                    stock.wrap((connection, request) -> resets.isEmpty() && !pulls.needsRequests
+                            ? stock.processor.processRequest(connection, request)
+                            : new Exchange(connection, request, stock.processor, stock.executor, replicator, logger)
+                                    .handle(this::pull));
+                }
+            }
+        }
+    }
+
+    /** Reports a reset that RocketMQ has made. */
+    void sent(String row, Map<Integer, Long> before, Map<Integer, Long> after, SentResets.Delivery delivery) {
+        send(row, before, after, delivery, () -> {});
+    }
+
+    /** Makes a reset and follows it. Consumers of a static topic never name the table's offsets, so its resets cannot be followed. */
+    public void send(
+            String row,
+            Map<Integer, Long> before,
+            Map<Integer, Long> after,
+            SentResets.Delivery delivery,
+            Runnable change) {
+        if (RowNames.isReplicated(row) && !isStaticTopic.test(RowNames.topic(row))) {
+            resets.add(row, before, after, delivery, change);
+        } else {
+            change.run();
+        }
+    }
+
+    private @Nullable RemotingCommand pull(Exchange exchange) throws Exception {
+        String row = exchange.row();
+        long offset = exchange.number("queueOffset");
+        long flags = exchange.number("sysFlag");
+        if (row == null || offset < 0 || flags < 0) {
+            return exchange.process();
+        }
+        int queueId = exchange.queueId();
+        resets.pulled(row, queueId, offset, Math.max(0, exchange.number("maxMsgNums")));
+        if ((flags & FLAG_COMMIT) != 0 && !admits(exchange, row, queueId, true)) {
+            exchange.request.addExtField("sysFlag", Long.toString(flags & ~FLAG_COMMIT));
+        }
+        RemotingCommand response = exchange.process();
+        if (pulls.needsRequests) {
+            pulls.record(row, queueId, offset, response);
+        }
+        return response;
+    }
+
+    void queried(String row, int queueId) {
+        resets.queried(row, queueId);
+    }
+
+    /** Returns whether to store a consumer's commit that is a request of its own. */
+    boolean admitsCommit(Exchange exchange, String row, int queueId) {
+        if (!resets.isEmpty()) {
+            resets.served(row, queueId, pulls.of(row).getOrDefault(queueId, -1L));
+        }
+        return admits(exchange, row, queueId, exchange.request.isOnewayRPC());
+    }
+
+    /** Returns whether to store a consumer's commit. Records a reset that the commit shows to be lost. */
+    private boolean admits(Exchange exchange, String row, int queueId, boolean droppable) {
+        if (resets.isEmpty()) {
+            return true;
+        }
+        long offset = exchange.number("commitOffset");
+        Commit decision = offset < 0
+                ? Commit.STORE
+                : resets.commit(row, queueId, offset, droppable, exchange.request.getLanguage() == LanguageCode.CPP);
+        if (decision == Commit.LOSES_RESET) {
+            recordLoss(exchange, row, queueId, offset);
+        }
+        return decision != Commit.DROP;
+    }
+
+    private void recordLoss(Exchange exchange, String row, int queueId, long offset) {
+        long target = resets.target(row, queueId);
+        logger.warn("a consumer has ignored the reset of " + row + " queueId=" + queueId + " to offset=" + target
+                + ", and continues at offset=" + offset + "; stop the group's consumers, and reset it again");
+        AdminCommand loss = AdminSession.of(exchange.connection.channel())
+                .single(AdminCommand.Kind.REWIND, "reset lost: the consumer kept its own offset");
+        try (AdminChanges.Request request = replicator.adminChanges().begin(row::equals)) {
+            request.set(
+                    loss, row, Collections.singletonMap(queueId, target), Collections.singletonMap(queueId, offset));
+        }
+    }
+}

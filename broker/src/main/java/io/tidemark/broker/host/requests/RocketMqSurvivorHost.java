@@ -1,0 +1,135 @@
+package io.tidemark.broker.host.requests;
+
+import io.tidemark.broker.host.log.RocketMqLog;
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.replicas.HaReplication;
+import io.tidemark.broker.lag.Queues;
+import io.tidemark.broker.survivor.HostBroker;
+import io.tidemark.broker.survivor.Position;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.store.config.BrokerRole;
+import org.jspecify.annotations.Nullable;
+
+/** The role, log and groups of a running broker, as far as they concern surviving consumers. */
+public final class RocketMqSurvivorHost implements HostBroker {
+    private final BrokerController controller;
+    private final RocketMqLog log;
+    private final Queues queues;
+    private final boolean controllerMode;
+    private final BooleanSupplier followsEndedPolls;
+
+    /** The pulls that wait for messages, by "topic@queueId". */
+    private final Map<?, ?> longPolls;
+
+    /** Null without an HA service. */
+    private final @Nullable HaReplication slaves;
+
+    public RocketMqSurvivorHost(
+            BrokerController controller, RocketMqLog log, Queues queues, BooleanSupplier followsEndedPolls) {
+        this.followsEndedPolls = followsEndedPolls;
+        this.longPolls = (Map<?, ?>) ReflectiveAccess.field(controller.getPullRequestHoldService(), "pullRequestTable");
+        this.controller = controller;
+        this.log = log;
+        this.queues = queues;
+        this.controllerMode = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
+        Object service = ReflectiveAccess.getIfPresent(log.store(), "getHaService");
+        this.slaves = service == null ? null : new HaReplication(service);
+    }
+
+    /** Whether consumers can read messages that the next master lacks. DLedger serves only what the next leader has. */
+    boolean canHaveSurvivors() {
+        return log.dledgerState() == null;
+    }
+
+    /** Under a controller, the configured role means nothing until the store has an epoch. */
+    @Override
+    public boolean isMaster() {
+        return controller.getMessageStoreConfig().getBrokerRole() != BrokerRole.SLAVE
+                && (!controllerMode || log.store().getStateMachineVersion() != 0);
+    }
+
+    /** An elected master delivers delayed messages at once, so its log may have grown already. */
+    @Override
+    public long termStart() {
+        Long epochStart = controllerMode && slaves != null ? slaves.epochStart() : null;
+        return epochStart == null ? log.end() : epochStart;
+    }
+
+    @Override
+    public boolean isDispatched(long logPosition) {
+        return log.isDispatched(logPosition);
+    }
+
+    long queueStart(Position position) {
+        return log.start(position.topic, position.queueId);
+    }
+
+    @Override
+    public long queueEnd(Position position) {
+        return exists(position) ? log.queueEnd(position.topic, position.queueId) : 0;
+    }
+
+    @Override
+    public long clamp(Position position, long offset, long logPosition) {
+        // Before 4.9.4, the broker sends this consumer to the queue's start. Any later offset could skip more.
+        if (!exists(position) || log.restartsQueue(position.topic, position.queueId, offset)) {
+            return offset;
+        }
+        return log.resumeAt(position.topic, position.queueId, offset, logPosition);
+    }
+
+    /** The store would create any queue that it is asked about. */
+    private boolean exists(Position position) {
+        return position.queueId >= 0 && position.queueId < queues.readable(position.topic);
+    }
+
+    @Override
+    public long slaveEnd(long startMax) {
+        boolean serves = slavesAcceptPulls() || !followsEndedPolls.getAsBoolean();
+        return slaves == null || !serves ? NONE : slaves.acknowledgedEnd(startMax);
+    }
+
+    /**
+     * The members under a controller take turns, so they are taken to have the same {@code slaveReadEnable}. A fixed slave may have
+     * its own, and one of 4.9 serves pulls regardless.
+     */
+    private boolean slavesAcceptPulls() {
+        return !controllerMode || controller.getBrokerConfig().isSlaveReadEnable();
+    }
+
+    @Override
+    public void endLongPolls() {
+        if (slavesAcceptPulls()) {
+            return;
+        }
+        for (Object key : longPolls.keySet()) {
+            String queue = key.toString();
+            int at = queue.lastIndexOf('@');
+            controller
+                    .getPullRequestHoldService()
+                    .notifyMessageArriving(
+                            queue.substring(0, at), Integer.parseInt(queue.substring(at + 1)), Long.MAX_VALUE);
+        }
+    }
+
+    @Override
+    public boolean hasOffset(Position position) {
+        return controller.getConsumerOffsetManager().queryOffset(position.group, position.topic, position.queueId) >= 0;
+    }
+
+    @Override
+    public boolean isBroadcasting(String group) {
+        ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
+        return consumers != null
+                && String.valueOf(ReflectiveAccess.getIfPresent(consumers, "getMessageModel"))
+                        .equals("BROADCASTING");
+    }
+
+    @Override
+    public boolean isLocked(Position position) {
+        return queues.lockHolder(position.topic, position.group, position.queueId) != null;
+    }
+}

@@ -1,0 +1,269 @@
+package io.tidemark.broker.host.requests;
+
+import io.netty.channel.Channel;
+import io.netty.util.Attribute;
+import io.netty.util.AttributeKey;
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.remoting.Exchange;
+import io.tidemark.broker.host.remoting.RuntimeInfo;
+import io.tidemark.broker.host.remoting.StockProcessor;
+import io.tidemark.broker.survivor.Connection;
+import io.tidemark.broker.survivor.Correction;
+import io.tidemark.broker.survivor.Position;
+import io.tidemark.broker.survivor.Pull;
+import io.tidemark.broker.survivor.SavedMessages;
+import io.tidemark.broker.survivor.Survivors;
+import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.table.RowNames;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ClientChannelInfo;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.Nullable;
+
+/** Shows consumers' requests to {@link Survivors}, and carries out its corrections. These wrappers enclose the {@link RequestHooks}. */
+public final class SurvivorHooks {
+    private static final int PULL_MESSAGE = 11;
+    private static final int QUERY_CONSUMER_OFFSET = 14;
+    private static final int UPDATE_CONSUMER_OFFSET = 15;
+    private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
+    private static final int GET_MAX_OFFSET = 30;
+    private static final int GET_MIN_OFFSET = 31;
+    private static final int INVOKE_BROKER_TO_RESET_OFFSET = 222;
+    private static final int LITE_PULL_MESSAGE = 361;
+
+    private static final int PULL_NOT_FOUND = 19;
+    private static final int PULL_RETRY_IMMEDIATELY = 20;
+    private static final int PULL_OFFSET_MOVED = 21;
+
+    private static final int FLAG_COMMIT = 0x1;
+    private static final int FLAG_SUBSCRIPTION = 0x4;
+    private static final int FLAG_LITE_PULL = 0x10;
+
+    private static final long WAIT_MILLIS = 200;
+    private static final long TICK_MILLIS = 50;
+    private static final long RETRY_MILLIS = 5_000;
+
+    private static final AttributeKey<Connection> CONNECTION = AttributeKey.valueOf("tidemark.connection");
+
+    private final BrokerController controller;
+    private final Replicator replicator;
+    private final RocketMqSurvivorHost host;
+    private final SavedMessages saved;
+    private final Survivors survivors;
+    private final PluginLog logger;
+
+    public SurvivorHooks(
+            BrokerController controller, Replicator replicator, RocketMqSurvivorHost host, PluginLog logger) {
+        this.controller = controller;
+        this.replicator = replicator;
+        this.host = host;
+        this.saved = new SavedMessages(replicator.observes(), controller::getBrokerAddr, replicator::record, logger);
+        this.survivors = new Survivors(host, saved, System::nanoTime);
+        this.logger = logger;
+    }
+
+    /** Wraps the processors, and starts a thread that ends with the replicator. */
+    public void install() {
+        for (StockProcessor inner : StockProcessor.of(controller, RuntimeInfo.REQUEST_CODE)) {
+            inner.wrap((connection, request) -> RuntimeInfo.with(
+                    Collections.singletonMap("tidemarkSkipsAvoided", Long.toString(saved.total())),
+                    inner.processor.processRequest(connection, request)));
+        }
+        if (!host.canHaveSurvivors()) {
+            return;
+        }
+        Map<Integer, Exchange.Handler> handlers = new HashMap<>();
+        handlers.put(PULL_MESSAGE, this::pull);
+        handlers.put(LITE_PULL_MESSAGE, this::pull);
+        handlers.put(QUERY_CONSUMER_OFFSET, this::query);
+        handlers.put(UPDATE_CONSUMER_OFFSET, this::commit);
+        handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, this::lookUp);
+        handlers.put(GET_MAX_OFFSET, this::lookUp);
+        handlers.put(GET_MIN_OFFSET, this::lookUp);
+        handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
+        handlers.forEach(this::wrap);
+        Thread thread = new Thread(this::run, "tidemark-survivors");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void wrap(int code, Exchange.Handler handler) {
+        Exchange.Handler unlessIdle = exchange -> survivors.isIdle() ? exchange.process() : handler.handle(exchange);
+        for (StockProcessor inner : StockProcessor.of(controller, code)) {
+            if (!inner.isFallback || (code != PULL_MESSAGE && code != LITE_PULL_MESSAGE)) {
+                inner.wrap((connection, request) -> new Exchange(
+                                connection, request, inner.processor, inner.executor, replicator, logger)
+                        .handle(unlessIdle));
+            }
+        }
+    }
+
+    private void run() {
+        while (!replicator.isStopped()) {
+            long pauseMillis = TICK_MILLIS;
+            try {
+                survivors.tick();
+                saved.record(replicator.token() != 0, System.nanoTime());
+            } catch (RuntimeException | Error e) {
+                replicator.failed(e);
+                pauseMillis = RETRY_MILLIS;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+        }
+    }
+
+    /** Reports the reset of some of a row's queues. */
+    public void reset(String row, Map<Integer, Long> offsets) {
+        offsets.keySet()
+                .forEach(queueId -> survivors.reset(new Position(RowNames.topic(row), RowNames.group(row), queueId)));
+    }
+
+    private @Nullable RemotingCommand reset(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        if (response != null && Exchange.succeeded(response)) {
+            reset(
+                    RowNames.of(exchange.field("topic"), exchange.field("group")),
+                    AdminHooks.resetOffsets(response.getBody()));
+        }
+        return response;
+    }
+
+    private @Nullable RemotingCommand pull(Exchange exchange) throws Exception {
+        Position position = position(exchange);
+        long offset = exchange.number("queueOffset");
+        long flags = exchange.number("sysFlag");
+        // A lite topic has a queue of its own.
+        if (position == null
+                || offset < 0
+                || flags < 0
+                || !exchange.field("liteTopic").isEmpty()) {
+            return exchange.process();
+        }
+        long commit = (flags & FLAG_COMMIT) == 0 ? Pull.NO_COMMIT : Math.max(0, exchange.number("commitOffset"));
+        boolean isStandalone = (flags & (FLAG_SUBSCRIPTION | FLAG_LITE_PULL)) == FLAG_SUBSCRIPTION;
+        Correction correction = survivors.pull(connection(exchange), position, new Pull(offset, commit, isStandalone));
+        if (correction == null) {
+            return exchange.process();
+        }
+        if (correction.action != Correction.Action.SERVE) {
+            return redirect(exchange, position, correction);
+        }
+        if (correction.commit != commit) {
+            exchange.request.addExtField("commitOffset", Long.toString(correction.commit));
+        }
+        return exchange.process();
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // respond logs its own errors
+    private @Nullable RemotingCommand redirect(Exchange exchange, Position position, Correction correction) {
+        if (correction.commit != Pull.NO_COMMIT) {
+            controller
+                    .getConsumerOffsetManager()
+                    .commitOffset("tidemark", position.group, position.topic, position.queueId, correction.commit);
+        }
+        boolean waits = correction.action == Correction.Action.WAIT;
+        int code = waits
+                ? PULL_NOT_FOUND
+                : correction.action == Correction.Action.RESTART ? PULL_OFFSET_MOVED : PULL_RETRY_IMMEDIATELY;
+        RemotingCommand response =
+                RemotingCommand.createResponseCommand(code, "the offset counts messages that this master never got");
+        response.addExtField("nextBeginOffset", Long.toString(correction.offset));
+        response.addExtField("minOffset", Long.toString(host.queueStart(position)));
+        response.addExtField("maxOffset", Long.toString(host.queueEnd(position)));
+        response.addExtField("suggestWhichBrokerId", "0");
+        if (waits) {
+            exchange.connection
+                    .executor()
+                    .schedule(() -> exchange.respond(response), WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        }
+        return waits ? null : response;
+    }
+
+    private @Nullable RemotingCommand query(Exchange exchange) throws Exception {
+        Position position = position(exchange);
+        if (position != null) {
+            survivors.queried(connection(exchange), position);
+        }
+        return exchange.process();
+    }
+
+    private @Nullable RemotingCommand commit(Exchange exchange) throws Exception {
+        Position position = position(exchange);
+        long offset = exchange.number("commitOffset");
+        if (position != null && offset >= 0) {
+            long stored = survivors.commit(connection(exchange), position, offset, !exchange.request.isOnewayRPC());
+            if (stored != offset) {
+                exchange.request.addExtField("commitOffset", Long.toString(stored));
+            }
+        }
+        return exchange.process();
+    }
+
+    private @Nullable RemotingCommand lookUp(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        Object header = response != null && Exchange.succeeded(response) ? response.readCustomHeader() : null;
+        Object offset = header == null ? null : ReflectiveAccess.getIfPresent(header, "getOffset");
+        String topic = exchange.field("topic");
+        int queueId = (int) exchange.number("queueId");
+        if (offset != null && exchange.request.getCode() == GET_MIN_OFFSET) {
+            survivors.lookUps(connection(exchange)).askedForStart(topic, queueId);
+        } else if (offset != null) {
+            survivors.lookUps(connection(exchange)).found(topic, queueId, (Long) offset);
+        }
+        return response;
+    }
+
+    private static @Nullable Position position(Exchange exchange) {
+        String topic = exchange.field("topic");
+        String group = exchange.field("consumerGroup");
+        long queueId = exchange.number("queueId");
+        // A broker can have millions of light message queues.
+        return topic.isEmpty() || topic.startsWith("%LMQ%") || group.isEmpty() || queueId < 0
+                ? null
+                : new Position(topic, group, (int) queueId);
+    }
+
+    private Connection connection(Exchange exchange) {
+        Channel channel = exchange.connection.channel();
+        Attribute<Connection> attribute = channel.attr(CONNECTION);
+        if (attribute.get() == null) {
+            SocketAddress local = channel.localAddress();
+            boolean isSecondary = local instanceof InetSocketAddress
+                    && ((InetSocketAddress) local).getPort()
+                            != controller.getNettyServerConfig().getListenPort();
+            attribute.compareAndSet(null, new ChannelConnection(channel, isSecondary));
+        }
+        return attribute.get();
+    }
+
+    private final class ChannelConnection extends Connection {
+        private final Channel channel;
+
+        ChannelConnection(Channel channel, boolean isSecondary) {
+            super(AdminSession.hostOf(channel), isSecondary);
+            this.channel = channel;
+        }
+
+        @Override
+        protected boolean isOpen() {
+            return channel.isActive();
+        }
+
+        @Override
+        protected @Nullable String clientId(String group) {
+            ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
+            ClientChannelInfo client =
+                    consumers == null ? null : consumers.getChannelInfoTable().get(channel);
+            return client == null ? null : client.getClientId();
+        }
+    }
+}

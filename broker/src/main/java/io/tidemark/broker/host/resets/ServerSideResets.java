@@ -1,0 +1,71 @@
+package io.tidemark.broker.host.resets;
+
+import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.sync.table.RowNames;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.jspecify.annotations.Nullable;
+
+/** Resets with {@code useServerSideResetOffset}: the broker redirects the next pull or POP of each queue. */
+final class ServerSideResets implements ConsumerResets {
+    private final BrokerController controller;
+    private final ConsumerOffsetManager manager;
+    private final ReflectiveAccess.@Nullable Call clearPullOffset;
+
+    /** The offsets that the plug-in has assigned, by row name and queue id. */
+    private final Map<List<Object>, Long> assigned = new ConcurrentHashMap<>();
+
+    ServerSideResets(BrokerController controller) {
+        this.controller = controller;
+        this.manager = controller.getConsumerOffsetManager();
+        this.clearPullOffset = ReflectiveAccess.optionalMethod(manager, "clearPullOffset", String.class, String.class);
+    }
+
+    @Override
+    public void redirect(String row, Map<Integer, Long> offsets) {
+        String topic = RowNames.topic(row);
+        String group = RowNames.group(row);
+        if (clearPullOffset != null
+                && ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")) {
+            clearPullOffset.invoke(group, topic);
+        }
+        ReflectiveAccess.Call wakePop = ReflectiveAccess.method(
+                controller.getPopMessageProcessor(),
+                "notifyLongPollingRequestIfNeed",
+                String.class,
+                String.class,
+                int.class);
+        offsets.forEach((queueId, offset) -> {
+            assigned.put(ConsumerResets.key(row, queueId), offset);
+            manager.assignResetOffset(topic, group, queueId, offset);
+            controller.getPopInflightMessageCounter().clearInFlightMessageNum(topic, group, queueId);
+            // A long poll on an idle queue would otherwise notice the reset only when it times out.
+            controller.getPullRequestHoldService().notifyMessageArriving(topic, queueId, Long.MAX_VALUE);
+            wakePop.invoke(topic, group, queueId);
+        });
+    }
+
+    @Override
+    public boolean isPending(String row, int queueId) {
+        String topic = RowNames.topic(row);
+        String group = RowNames.group(row);
+        List<Object> key = ConsumerResets.key(row, queueId);
+        // A different offset means that a later reset at the broker has replaced the plug-in's.
+        boolean pending = manager.hasOffsetReset(topic, group, queueId)
+                && Objects.equals(assigned.get(key), manager.queryOffset(group, topic, queueId));
+        if (!pending) {
+            assigned.remove(key);
+        }
+        return pending;
+    }
+
+    @Override
+    public void cancel(String row, int queueId) {
+        assigned.remove(ConsumerResets.key(row, queueId));
+        manager.queryThenEraseResetOffset(RowNames.topic(row), RowNames.group(row), queueId);
+    }
+}
