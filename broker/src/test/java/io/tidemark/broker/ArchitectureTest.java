@@ -15,6 +15,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.util.Map;
 
@@ -83,4 +85,12 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theHostsPackagesHaveNoCycles =
             slices().matching("io.tidemark.broker.host.(*)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule onlyDeclaredMembersAreReachedByName = noClasses()
+            .that()
+            .resideOutsideOfPackage("..host.release")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(Field.class, Method.class);
 }

@@ -4,13 +4,16 @@ import io.tidemark.broker.host.dledger.DledgerQueues;
 import io.tidemark.broker.host.dledger.FollowerCopies;
 import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.offsets.StockOffsetTable;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Mechanism;
+import io.tidemark.broker.host.release.Mechanisms;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.host.remoting.RuntimeInfo;
 import io.tidemark.broker.host.reports.ClusterBrokers;
 import io.tidemark.broker.host.reports.Heartbeats;
 import io.tidemark.broker.host.reports.RocketMqCoverage;
 import io.tidemark.broker.host.reports.RocketMqQueues;
+import io.tidemark.broker.host.requests.PullHook;
 import io.tidemark.broker.host.requests.RequestHooks;
 import io.tidemark.broker.host.requests.ResetHooks;
 import io.tidemark.broker.host.requests.RocketMqSurvivorHost;
@@ -23,6 +26,7 @@ import io.tidemark.broker.member.KnownPeers;
 import io.tidemark.broker.member.MemberReporter;
 import io.tidemark.broker.member.Neighbours;
 import io.tidemark.broker.settings.PluginSettings;
+import io.tidemark.broker.survivor.SavedMessages;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.ReplicatorThreads;
 import io.tidemark.broker.sync.SystemEnvironment;
@@ -36,7 +40,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
+import java.util.Collections;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ThreadLocalRandom;
@@ -85,7 +91,7 @@ public final class Installation {
 
     private static void showCause(BrokerController controller, String cause, PluginLog logger) {
         try {
-            RuntimeInfo.showInactive(controller, cause);
+            RuntimeInfo.show(controller, () -> Collections.singletonMap("tidemarkCause", cause));
         } catch (RuntimeException | LinkageError e) {
             logger.error("cannot add tidemarkCause to brokerStatus", e);
         }
@@ -93,11 +99,10 @@ public final class Installation {
 
     /** Returns the broker's settings. A broker in a container registers them only later, but knows its file. */
     private static Properties brokerConf(BrokerController controller) {
-        Object file = ReflectiveAccess.getIfPresent(controller.getBrokerConfig(), "getBrokerConfigPath");
+        Object file = Member.SETTINGS_FILE.call(controller.getBrokerConfig());
         // Outside a container, brokerConfigPath is only where updateBrokerConfig saves, and may be empty.
-        if (file == null || !ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isInBrokerContainer")) {
-            return (Properties)
-                    ReflectiveAccess.get(ReflectiveAccess.get(controller, "getConfiguration"), "getAllConfigs");
+        if (file == null || !Member.IN_CONTAINER.isTrue(controller.getBrokerConfig())) {
+            return (Properties) Member.ALL_SETTINGS.get(Member.CONFIGURATION.get(controller));
         }
         try {
             return PluginSettings.read(Paths.get(file.toString()));
@@ -127,14 +132,24 @@ public final class Installation {
         version.requireSupported();
         version.warnIfUntested(logger);
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
+        Mechanisms mechanisms = new Mechanisms(version, Member.USES_DLEDGER.isTrue(controller.getMessageStoreConfig()));
+        if (!mechanisms.isOn(Mechanism.OFFSETS)) {
+            if (!settings.strict()) {
+                UnsupportedMember.report(controller, settings, identity(mode, version), mechanisms, logger);
+            }
+            throw new IllegalStateException(mechanisms.defect());
+        }
+        if (!mechanisms.defect().isEmpty()) {
+            logger.warn(mechanisms.defect() + " Update the plug-in's jar");
+        }
         // The repair comes first: it needs no Tidemark, and all other parts read the queues.
-        DledgerQueues dledger = version.cutsDledgerQueues()
-                        && ReflectiveAccess.isTrue(controller.getMessageStoreConfig(), "isEnableDLegerCommitLog")
+        DledgerQueues dledger = mechanisms.isOn(Mechanism.QUEUE_REPAIR)
                 ? new DledgerQueues(controller, settings.observes(), logger)
                 : null;
         ConfiguredResets resets = new ConfiguredResets(controller, logger);
         StockOffsetTable table = new StockOffsetTable(controller, resets);
-        RocketMqBroker broker = new RocketMqBroker(controller, table, version, mode, settings.flushIntervalMillis());
+        RocketMqBroker broker =
+                new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis());
         if (dledger != null) {
             broker.log().withholdProofWhile(dledger::areDamaged);
         }
@@ -156,7 +171,7 @@ public final class Installation {
         MemberReporter member = new MemberReporter(
                 broker::address,
                 identity(mode, version),
-                dledger == null ? replicator::forecast : () -> dledger.amend(replicator.forecast()),
+                () -> mechanisms.amend(dledger == null ? replicator.forecast() : dledger.amend(replicator.forecast())),
                 new RocketMqCoverage(controller, broker, broker.log(), version, heartbeats, settings, guard, dledger),
                 broker.replication(),
                 new KnownPeers(store.resolve("tidemark.peers"), logger::warn),
@@ -166,7 +181,7 @@ public final class Installation {
         PullOffsets pulls = new PullOffsets(controller);
         RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats, pulls);
         SentResets sent = new SentResets(table::rows, !settings.observes(), System::nanoTime);
-        ResetHooks sentResets = new ResetHooks(controller, replicator, sent, pulls, broker.log()::isStatic, logger);
+        ResetHooks sentResets = new ResetHooks(replicator, sent, pulls, broker.log()::isStatic, logger);
         table.onReset((row, before, after, change) -> sentResets.send(
                 row,
                 before,
@@ -174,30 +189,45 @@ public final class Installation {
                 resets.usesServerSide() ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.SENT,
                 change));
         LagTracker lag = new LagTracker(table::rows, queues, sent, System::nanoTime, System::currentTimeMillis);
-        SurvivorHooks survivors = new SurvivorHooks(
-                controller,
-                replicator,
-                new RocketMqSurvivorHost(controller, broker.log(), queues, replicator::followsEndedPolls),
-                logger);
+        SavedMessages saved = new SavedMessages(settings.observes(), broker::address, replicator::record, logger);
+        SurvivorHooks survivors = mechanisms.isOn(Mechanism.SURVIVORS)
+                ? new SurvivorHooks(
+                        controller,
+                        replicator,
+                        new RocketMqSurvivorHost(controller, broker.log(), queues, replicator::followsEndedPolls),
+                        saved,
+                        logger)
+                : null;
         resets.onRedirect((row, offsets) -> {
             lag.reset(row, offsets);
-            survivors.reset(row, offsets);
+            if (survivors != null) {
+                survivors.reset(row, offsets);
+            }
         });
         new RequestHooks(controller, replicator, lag, heartbeats, table, resets, sentResets, pulls, logger).install();
-        sentResets.install();
-        survivors.install();
+        new PullHook(survivors, sentResets).install(controller, replicator, logger);
+        RuntimeInfo.show(controller, () -> {
+            Map<String, String> fields = replicator.statusFields();
+            fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));
+            return fields;
+        });
+        if (survivors != null) {
+            survivors.install();
+        }
         if (mode != Mode.OBSERVE) {
             FollowerCopies.install(controller, broker.log());
         }
         table.announceSavesTo(replicator);
         startThreads(new ReplicatorThreads(replicator, logger), member);
-        new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
-                .start(replicator::isStopped);
-        cluster.start(broker::isRunning, replicator::isStopped);
+        if (mechanisms.isOn(Mechanism.REPORTS)) {
+            new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
+                    .start(replicator::isStopped);
+            cluster.start(broker::isRunning, replicator::isStopped);
+        }
         member.start(broker::isRunning, replicator::isStopped);
         logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes() + " strict="
                 + settings.strict() + " version="
-                + Installation.class.getPackage().getImplementationVersion());
+                + Installation.class.getPackage().getImplementationVersion() + " mechanisms=" + mechanisms);
     }
 
     /** The JVM waits for the last writes. A broker that is removed from a container leaves no hook behind. */

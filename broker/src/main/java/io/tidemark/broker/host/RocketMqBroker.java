@@ -11,7 +11,9 @@ import io.tidemark.broker.host.progress.PopRetries;
 import io.tidemark.broker.host.progress.RocketMqDelayLevels;
 import io.tidemark.broker.host.progress.TimerMessages;
 import io.tidemark.broker.host.progress.TransactionChecks;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Mechanism;
+import io.tidemark.broker.host.release.Mechanisms;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.host.replicas.DledgerReplication;
 import io.tidemark.broker.host.replicas.HaReplication;
@@ -30,7 +32,6 @@ import java.io.IOException;
 import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -45,20 +46,16 @@ final class RocketMqBroker implements Broker {
     private final StockOffsetTable offsets;
     private final RocketMqLog log;
     private final StoreFiles files;
-    private final RocketMqDelayLevels delayLevels;
+    private final DelayLevels delayLevels;
     private final List<OwnService> ownServices = new ArrayList<>();
     private final FailedWrites failedWrites;
     private final RocketMqCatalog catalog;
     private final boolean controllerMode;
     private final boolean slaveMayAct;
-    private final ReflectiveAccess.@Nullable Call isIsolated;
-    private final ReflectiveAccess.@Nullable Call usesPopStore;
+    private final boolean endsLongPolls;
 
     /** Set by a service that the broker starts after it has locked its store and bound its ports, and stops early. */
     private final AtomicBoolean running;
-
-    /** Returns whether the broker has been shut down, which a container also does after a failed start; null in 4.x. */
-    private final Supplier<@Nullable Object> isShutDown;
 
     /** The role according to DLedger, or null without DLedger. */
     private final @Nullable Supplier<Role> dledger;
@@ -78,29 +75,30 @@ final class RocketMqBroker implements Broker {
             BrokerController controller,
             StockOffsetTable offsets,
             RocketMqVersion version,
+            Mechanisms mechanisms,
             Mode mode,
             int flushIntervalMillis)
             throws IOException {
         this.controller = controller;
         this.offsets = offsets;
         this.log = new RocketMqLog(controller, version, flushIntervalMillis);
-        Object scheduler = ReflectiveAccess.getIfPresent(controller, "getScheduleMessageService");
-        this.delayLevels = new RocketMqDelayLevels(
-                scheduler != null ? scheduler : ReflectiveAccess.get(log.store(), "getScheduleMessageService"));
+        Object scheduler =
+                Member.SCHEDULE.exists() ? Member.SCHEDULE.get(controller) : Member.SCHEDULE_OF_STORE.get(log.store());
+        // The verdict of a release before 4.9.4 needs the offsets to name them as an exception.
+        this.delayLevels = mechanisms.isOn(Mechanism.DELAY_LEVELS) || version.restartsQueues()
+                ? RocketMqDelayLevels.of(scheduler)
+                : RocketMqDelayLevels.none();
         LogBeforeFiles flushes = new LogBeforeFiles(log, mode);
         offsets.beforeWrites(flushes::beforeOffsets);
         this.files = new RocketMqFiles(
                 Paths.get(controller.getMessageStoreConfig().getStorePathRootDir()),
                 offsets.file(),
-                delayLevels.file(),
+                Paths.get((String) Member.DELAY_FILE.get(scheduler)),
                 flushes);
-        this.controllerMode = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
-        this.slaveMayAct = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableSlaveActingMaster");
-        this.isIsolated = ReflectiveAccess.optionalMethod(controller, "isIsolated");
-        this.usesPopStore =
-                ReflectiveAccess.optionalMethod(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable");
-        this.running = (AtomicBoolean) ReflectiveAccess.field(controller.getPullRequestHoldService(), "started");
-        this.isShutDown = ReflectiveAccess.optionalField(controller, "shutdown");
+        this.controllerMode = Member.CONTROLLER_MODE.isTrue(controller.getBrokerConfig());
+        this.slaveMayAct = Member.SLAVE_MAY_ACT.isTrue(controller.getBrokerConfig());
+        this.endsLongPolls = mode != Mode.OBSERVE && mechanisms.isOn(Mechanism.SURVIVORS);
+        this.running = (AtomicBoolean) Member.RUNNING.get(controller.getPullRequestHoldService());
         this.popCommitter = mode == Mode.OBSERVE ? null : new PopCommitter(controller);
         this.rejoin = mode == Mode.OBSERVE ? null : Rejoin.of(controller);
         Object member = log.dledgerState();
@@ -109,11 +107,11 @@ final class RocketMqBroker implements Broker {
         this.failedWrites = new FailedWrites(controller, log.store());
         this.catalog = new RocketMqCatalog(controller, offsets, log);
         ownServices.add(new TransactionChecks(offsets, log));
-        if (ReflectiveAccess.optionalField(controller, "ackMessageProcessor").get() != null) {
+        if (mechanisms.isOn(Mechanism.POP_RETRIES)) {
             ownServices.addAll(PopRetries.install(controller, this, log.writeBarrier()));
         }
-        Object timers = ReflectiveAccess.getIfPresent(controller, "getTimerMessageStore");
-        if (timers != null) {
+        Object timers = Member.TIMER_STORE.call(controller);
+        if (timers != null && mechanisms.isOn(Mechanism.TIMERS)) {
             ownServices.add(TimerMessages.install(timers, log.store()));
         }
     }
@@ -138,10 +136,11 @@ final class RocketMqBroker implements Broker {
 
     private Role readRole() {
         if (!running.get()) {
-            return hasStarted || Objects.equals(isShutDown.get(), true) ? Role.STOPPED : Role.STARTING;
+            // A container also shuts a broker down after a failed start.
+            return hasStarted || Member.SHUT_DOWN.isTrue(controller) ? Role.STOPPED : Role.STARTING;
         }
         hasStarted = true;
-        if (isIsolated != null && (Boolean) isIsolated.get()) {
+        if (Member.ISOLATED.isTrue(controller)) {
             return Role.STARTING;
         }
         if (hasSlaveRole()) {
@@ -175,12 +174,11 @@ final class RocketMqBroker implements Broker {
 
     /** Reads the term on both sides of the check, so that a deposed leader never reports its successor's term. */
     private static Supplier<Role> dledgerRole(Object member) {
-        ReflectiveAccess.Call currentTerm = ReflectiveAccess.method(member, "currTerm");
-        ReflectiveAccess.Call isLeader = ReflectiveAccess.method(member, "isLeader");
+
         return () -> {
-            long term = (Long) currentTerm.get();
-            boolean leads = (Boolean) isLeader.get();
-            return leads && term == (Long) currentTerm.get() ? Role.master(term) : Role.STARTING;
+            long term = (Long) Member.TERM.get(member);
+            boolean leads = Member.LEADS.isTrue(member);
+            return leads && term == (Long) Member.TERM.get(member) ? Role.master(term) : Role.STARTING;
         };
     }
 
@@ -206,7 +204,7 @@ final class RocketMqBroker implements Broker {
         if (member != null) {
             return new DledgerReplication(member);
         }
-        Object service = ReflectiveAccess.getIfPresent(log.store(), "getHaService");
+        Object service = Member.HA_SERVICE.call(log.store());
         return service == null ? new NoReplication() : new HaReplication(service);
     }
 
@@ -264,9 +262,14 @@ final class RocketMqBroker implements Broker {
 
     @Override
     public boolean hasLocalPopRecords() {
-        if (usesPopStore != null && (Boolean) usesPopStore.get()) {
+        if (Member.LOCAL_POP_RECORDS.isTrue(controller.getBrokerConfig())) {
             hasLocalPopRecords = true;
         }
         return hasLocalPopRecords;
+    }
+
+    @Override
+    public boolean endsLongPolls() {
+        return endsLongPolls;
     }
 }

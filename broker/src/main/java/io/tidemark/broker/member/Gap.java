@@ -5,11 +5,10 @@ import io.tidemark.broker.wire.Uncovered;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of progress that the plug-in does not protect, or a risk in its settings. Nodes only pass the texts on, so a gap that a switch of the store
- * causes needs nothing but its constant. docs/reference/cli.md lists the kinds.
+ * A kind of progress that the plug-in does not protect, or a risk in its settings. Nodes only pass the texts on.
+ * docs/reference/cli.md lists the kinds.
  */
 public enum Gap {
     LATE_COMMITS(
@@ -25,11 +24,9 @@ public enum Gap {
             "With popConsumerKVServiceEnable, POP's unacknowledged messages are recorded only in a local RocksDB.",
             "Set popConsumerKVServiceEnable=false, and restart the broker."),
     ROCKSDB_TIMERS(
-            "isTimerRocksDBEnable",
             "With timerRocksDBEnable, the progress of timer messages stays in the broker, so they repeat as on stock.",
             "Use the file-based timer wheel where repeats matter."),
     ROCKSDB_TRANSACTIONS(
-            "isTransRocksDBEnable",
             "With transRocksDBEnable, the progress of transaction checks stays in the broker, so they repeat as on stock.",
             "Use the default transaction store where repeats matter."),
     ROCKSDB_QUEUES(
@@ -56,18 +53,11 @@ public enum Gap {
             "List all nodes, unless that address is a load balancer's."),
     UNCHECKED("The plug-in cannot find the exceptions to this verdict.", "The broker's log has the stack trace.");
 
-    /** The getter of RocketMQ's {@code MessageStoreConfig} that causes this gap, or null if it has another cause. */
-    public final @Nullable String storeSwitch;
-
     private final String description;
     private final String remedy;
 
     Gap(String description, String remedy) {
-        this(null, description, remedy);
-    }
 
-    Gap(@Nullable String storeSwitch, String description, String remedy) {
-        this.storeSwitch = storeSwitch;
         this.description = description;
         this.remedy = remedy;
     }

@@ -71,6 +71,8 @@ public final class Replicator {
     private volatile boolean tickFailed;
 
     private volatile boolean stepFailed;
+    /** Whether RocketMQ has lacked a class or member at run time. That does not pass. */
+    private volatile boolean linkFailed;
 
     // The following fields are guarded by this replicator.
     private Role role = Role.STARTING;
@@ -210,6 +212,9 @@ public final class Replicator {
 
     /** Reports an internal error in a thread of the broker. */
     public void failed(Throwable cause) {
+        if (cause instanceof LinkageError) {
+            linkFailed = true;
+        }
         context.notices.raise(Notice.FAILED, "error=" + cause);
         context.logger.error("internal error", cause);
     }
@@ -248,7 +253,7 @@ public final class Replicator {
             itsRole = role;
         }
         Rehearsal rehearsal = new Rehearsal(context.store.log, term.status.skippedGroups);
-        if (hasFailed()) {
+        if (hasFailed() || linkFailed) {
             rehearsal.add(Risk.FAILED);
         } else if (context.store.record.isFailing()) {
             rehearsal.add(Risk.UNRECORDED_SAVES);

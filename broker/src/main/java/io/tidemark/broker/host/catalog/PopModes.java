@@ -1,23 +1,21 @@
 package io.tidemark.broker.host.catalog;
 
+import io.tidemark.broker.host.release.Member;
 import java.util.Map;
-import org.apache.rocketmq.common.message.MessageRequestMode;
-import org.apache.rocketmq.remoting.protocol.body.SetMessageRequestModeRequestBody;
 
-/** The rows that {@code mqadmin setConsumeMode} has set to POP. Must not be loaded in RocketMQ 4.9. */
+/** The rows that {@code mqadmin setConsumeMode} has set to POP. */
 final class PopModes {
     private PopModes() {}
 
     /** Returns the lineage's {@code modes} for RocketMQ's table of modes by topic and group. */
     static long digest(Map<?, ?> modes) {
         long sum = 0;
-        for (Object groups : modes.values()) {
-            for (Object value : ((Map<?, ?>) groups).values()) {
-                SetMessageRequestModeRequestBody mode = (SetMessageRequestModeRequestBody) value;
-                if (mode.getMode() == MessageRequestMode.POP) {
+        for (Map.Entry<?, ?> topic : modes.entrySet()) {
+            for (Map.Entry<?, ?> group : ((Map<?, ?>) topic.getValue()).entrySet()) {
+                if (String.valueOf(Member.CONSUME_MODE.call(group.getValue())).equals("POP")) {
                     sum += 1
-                            + Integer.toUnsignedLong(31 * mode.getTopic().hashCode()
-                                    + mode.getConsumerGroup().hashCode());
+                            + Integer.toUnsignedLong(31 * topic.getKey().hashCode()
+                                    + group.getKey().hashCode());
                 }
             }
         }

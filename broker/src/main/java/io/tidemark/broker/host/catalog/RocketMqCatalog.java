@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.catalog;
 
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.Catalog;
 import io.tidemark.broker.sync.port.Role;
@@ -30,8 +30,8 @@ public final class RocketMqCatalog implements Catalog {
     private final BrokerOffsets offsets;
     private final RetryTopics retryTopics;
 
-    /** Returns the consume modes by topic and group. Null in RocketMQ 4, which has no POP. */
-    private final ReflectiveAccess.@Nullable Call modes;
+    /** Has the consume modes by topic and group. Null in RocketMQ 4, which has no POP. */
+    private final @Nullable Object modes;
 
     /** Null on a slave. What a master gets later does not count, because it may have dropped checkpoints by then. */
     private volatile @Nullable Names atPromotion;
@@ -56,11 +56,7 @@ public final class RocketMqCatalog implements Catalog {
         this.controller = controller;
         this.offsets = offsets;
         this.retryTopics = new RetryTopics(controller, offsets, log);
-        Object assignments = ReflectiveAccess.getIfPresent(controller, "getQueryAssignmentProcessor");
-        this.modes = assignments == null
-                ? null
-                : ReflectiveAccess.method(
-                        ReflectiveAccess.get(assignments, "getMessageRequestModeManager"), "getMessageRequestModeMap");
+        this.modes = Member.MODE_MANAGER.call(Member.ASSIGNMENTS.call(controller));
     }
 
     /** Must be polled by one thread. */
@@ -79,7 +75,7 @@ public final class RocketMqCatalog implements Catalog {
 
     @Override
     public long popModes() {
-        return modes == null ? 0 : PopModes.digest((Map<?, ?>) modes.get());
+        return modes == null ? 0 : PopModes.digest((Map<?, ?>) Member.CONSUME_MODES.get(modes));
     }
 
     @Override

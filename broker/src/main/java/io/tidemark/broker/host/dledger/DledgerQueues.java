@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.dledger;
 
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.member.Gap;
 import io.tidemark.broker.sync.port.PluginLog;
@@ -42,9 +42,8 @@ public final class DledgerQueues {
                 topic -> TopicValidator.isSystemTopic(topic)
                         || controller.getTopicConfigManager().selectTopicConfig(topic) != null);
         // RocketMQ takes this lock only later. Closing a second channel of the file would release the process's locks.
-        try (FileLock lock = ((RandomAccessFile) ReflectiveAccess.field(store, "lockFile"))
-                .getChannel()
-                .tryLock(0, 1, false)) {
+        try (FileLock lock =
+                ((RandomAccessFile) Member.LOCK_FILE.get(store)).getChannel().tryLock(0, 1, false)) {
             if (lock == null) {
                 throw new IOException("another process has locked " + log.file("lock") + "; run one broker on a store");
             }

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.dledger;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.member.LineFile;
 import java.io.File;
 import java.util.Arrays;
@@ -34,7 +34,7 @@ final class DledgerStore {
     DledgerStore(DefaultMessageStore store, Consumer<String> warnings) {
         this.store = store;
         this.usesRocksDb = store.getMessageStoreConfig().isEnableRocksDBStore()
-                || ReflectiveAccess.isTrue(store.getMessageStoreConfig(), "isRocksdbCQDoubleWriteEnable");
+                || Member.DOUBLE_QUEUES.isTrue(store.getMessageStoreConfig());
         this.beganWithoutQueues = Arrays.equals(file("consumequeue").list(), new String[0]);
         this.deletionFile = new LineFile(file("tidemark.deleted").toPath(), "deleted messages can return", warnings);
         for (String line : deletionFile.read(Integer.MAX_VALUE)) {

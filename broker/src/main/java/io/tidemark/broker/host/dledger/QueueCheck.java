@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.dledger;
 
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -36,7 +36,7 @@ final class QueueCheck {
     /** Checks each queue's last entry, which any earlier gap has shifted, and returns how many recent messages are missing. */
     long checkStore() {
         if (log.store.getMessageStoreConfig().isRecheckReputOffsetFromCq()
-                && (Long) ReflectiveAccess.get(log.store.getQueueStore(), "getMaxPhyOffsetInConsumeQueue") <= 0) {
+                && (Long) Member.INDEXED_END.get(log.store.getQueueStore()) <= 0) {
             return 0; // RocketMQ is about to build the queues.
         }
         for (ConsumeQueueInterface queue : log.queues()) {

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.log;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.sync.port.MessageLog;
 import java.util.Objects;
@@ -12,7 +12,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.zip.CRC32;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -44,8 +43,8 @@ public final class RocketMqLog implements MessageLog {
     private final MessageStoreConfig config;
     private final boolean restartsQueues;
     private final Predicate<String> topics;
-    /** Returns the mapping of a static topic, or null for any other. Null before 5.0. */
-    private final ReflectiveAccess.@Nullable Call staticTopicMapping;
+    /** Null before 5.0. */
+    private final @Nullable Object staticTopics;
 
     private final DefaultMessageStore store;
 
@@ -59,14 +58,11 @@ public final class RocketMqLog implements MessageLog {
 
     private final boolean hasEpochs;
 
-    /** Returns the size of the controller's set of electable members, which includes the master. Null without a controller. */
-    private final ReflectiveAccess.@Nullable Call electableMembers;
-
-    /** Supplies the wall-clock time of the last heartbeat from a DLedger leader, or -1. Supplies null without DLedger. */
-    private final Supplier<@Nullable Object> leaderHeartbeat;
+    /** Null without DLedger. */
+    private final @Nullable Object elector;
 
     private final int flushIntervalMillis;
-    private final ReflectiveAccess.@Nullable Call wakeReplication;
+    private final @Nullable Object replicationSignal;
     private final AtomicInteger slaves;
     private final AtomicLong slavePosition;
     private volatile long nextFlushNanos = System.nanoTime();
@@ -76,37 +72,23 @@ public final class RocketMqLog implements MessageLog {
         this.flushIntervalMillis = flushIntervalMillis;
         restartsQueues = version.restartsQueues();
         topics = topic -> controller.getTopicConfigManager().selectTopicConfig(topic) != null;
-        Object mappings = ReflectiveAccess.getIfPresent(controller, "getTopicQueueMappingManager");
-        staticTopicMapping =
-                mappings == null ? null : ReflectiveAccess.method(mappings, "getTopicQueueMapping", String.class);
+        staticTopics = Member.STATIC_TOPICS.call(controller);
         config = controller.getMessageStoreConfig();
         withPlugins = controller.getMessageStore();
         store = storeOf(controller);
-        files = (MappedFileQueue) ReflectiveAccess.field(store.getCommitLog(), "mappedFileQueue");
-        replication = ReflectiveAccess.getIfPresent(store, "getHaService");
-        hasEpochs = replication != null && ReflectiveAccess.optionalMethod(replication, "getEpochEntries") != null;
-        electableMembers = replication != null && hasEpochs
-                ? ReflectiveAccess.method(replication, "inSyncReplicasNums", long.class)
-                : null;
-        wakeReplication = replication == null
-                ? null
-                : ReflectiveAccess.method(ReflectiveAccess.get(replication, "getWaitNotifyObject"), "wakeupAll");
-        slaves = replication == null
-                ? new AtomicInteger()
-                : (AtomicInteger) ReflectiveAccess.get(replication, "getConnectionCount");
-        slavePosition = replication == null
-                ? new AtomicLong()
-                : (AtomicLong) ReflectiveAccess.get(replication, "getPush2SlaveMaxOffset");
-        leaderHeartbeat = config.isEnableDLegerCommitLog()
-                ? ReflectiveAccess.optionalField(
-                        ReflectiveAccess.get(dledgerServer(), "getdLedgerLeaderElector"), "lastLeaderHeartBeatTime")
-                : () -> null;
+        files = (MappedFileQueue) Member.LOG_FILES.get(store.getCommitLog());
+        replication = Member.HA_SERVICE.call(store);
+        hasEpochs = Member.EPOCHS.isOf(replication);
+        replicationSignal = Member.HA_SIGNAL.call(replication);
+        slaves = replication == null ? new AtomicInteger() : (AtomicInteger) Member.SLAVE_COUNT.get(replication);
+        slavePosition = replication == null ? new AtomicLong() : (AtomicLong) Member.SLAVE_POSITION.get(replication);
+        elector = config.isEnableDLegerCommitLog() ? Member.ELECTOR.get(dledgerServer()) : null;
     }
 
     public static DefaultMessageStore storeOf(BrokerController controller) {
         Object outermost = controller.getMessageStore();
         while (!(outermost instanceof DefaultMessageStore)) {
-            outermost = ReflectiveAccess.field(outermost, "next");
+            outermost = Member.INNER_STORE.get(outermost);
         }
         return (DefaultMessageStore) outermost;
     }
@@ -128,7 +110,7 @@ public final class RocketMqLog implements MessageLog {
     /** Returns DLedger's record of this member's role and term, or null without DLedger. */
     @Nullable
     public Object dledgerState() {
-        return config.isEnableDLegerCommitLog() ? ReflectiveAccess.get(dledgerServer(), "getMemberState") : null;
+        return config.isEnableDLegerCommitLog() ? Member.DLEDGER_STATE.get(dledgerServer()) : null;
     }
 
     public WriteBarrier writeBarrier() {
@@ -136,7 +118,7 @@ public final class RocketMqLog implements MessageLog {
     }
 
     private Object dledgerServer() {
-        return ReflectiveAccess.get(store.getCommitLog(), "getdLedgerServer");
+        return Member.DLEDGER_SERVER.get(store.getCommitLog());
     }
 
     @Override
@@ -157,7 +139,7 @@ public final class RocketMqLog implements MessageLog {
 
     @Override
     public long leaderlessMillis() {
-        Long heardMillis = (Long) leaderHeartbeat.get();
+        Long heardMillis = (Long) Member.LEADER_HEARD.call(elector);
         return heardMillis == null || heardMillis < 0 ? 0 : Math.max(0, System.currentTimeMillis() - heardMillis);
     }
 
@@ -173,10 +155,11 @@ public final class RocketMqLog implements MessageLog {
 
     @Override
     public boolean hasSuccessor() {
-        return electableMembers != null
+        // The electable members include the master.
+        return hasEpochs
                 && !isWrittenByOthers()
                 && hasReplica()
-                && (Integer) Objects.requireNonNull(electableMembers.invoke(end())) > 1;
+                && (Integer) Objects.requireNonNull(Member.ELECTABLE_MEMBERS.call(replication, end())) > 1;
     }
 
     @Override
@@ -191,9 +174,7 @@ public final class RocketMqLog implements MessageLog {
     /** An asynchronous master sends only every 100 ms. A slave would then have a whole round more than Tidemark's offsets cover. */
     @Override
     public void replicate() {
-        if (wakeReplication != null) {
-            wakeReplication.invoke();
-        }
+        Member.WAKE_REPLICATION.call(replicationSignal);
     }
 
     @Override
@@ -301,7 +282,7 @@ public final class RocketMqLog implements MessageLog {
 
     /** Whether the topic's consumers use logical offsets, which differ from those in the table. */
     public boolean isStatic(String topic) {
-        return staticTopicMapping != null && staticTopicMapping.invoke(topic) != null;
+        return Member.STATIC_TOPIC.call(staticTopics, topic) != null;
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.log;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,12 +15,11 @@ public interface WriteBarrier {
 
     /** Returns the barrier of a {@code DLedgerServer}. */
     static WriteBarrier ofDledger(Object server) {
-        Object store = ReflectiveAccess.get(server, "getdLedgerStore");
-        ReflectiveAccess.Call written = ReflectiveAccess.method(store, "getLedgerEndIndex");
-        ReflectiveAccess.Call committed = ReflectiveAccess.method(store, "getCommittedIndex");
+        Object store = Member.DLEDGER_STORE.get(server);
+
         return () -> {
-            long index = (Long) written.get();
-            return () -> (Long) committed.get() >= index;
+            long index = (Long) Member.WRITTEN_INDEX.get(store);
+            return () -> (Long) Member.COMMITTED_INDEX.get(store) >= index;
         };
     }
 }

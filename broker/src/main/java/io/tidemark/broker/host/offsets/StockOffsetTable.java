@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.offsets;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
@@ -25,7 +25,7 @@ public final class StockOffsetTable implements BrokerOffsets {
 
     private final ConsumerOffsetManager manager;
     private final ObservedTable table;
-    private final ReflectiveAccess.@Nullable Call removeStored;
+
     private final ConsumerResets resets;
 
     /** Whether the manager saves each commit instead of the whole table. */
@@ -46,16 +46,10 @@ public final class StockOffsetTable implements BrokerOffsets {
     public StockOffsetTable(BrokerController controller, ConsumerResets resets) {
         this.manager = controller.getConsumerOffsetManager();
         this.table = new ObservedTable(manager, manager.getOffsetTable());
-        // The parameter is a ConcurrentHashMap in RocketMQ 4.
-        ReflectiveAccess.Call setter =
-                ReflectiveAccess.optionalMethod(manager, "setOffsetTable", ConcurrentHashMap.class);
-        (setter != null ? setter : ReflectiveAccess.method(manager, "setOffsetTable", ConcurrentMap.class))
-                .invoke(table);
-        this.removeStored = ReflectiveAccess.optionalMethod(manager, "removeConsumerOffset", String.class);
+        Member.SET_TABLE.call(manager, table);
         this.resets = resets;
-        this.savesOnlyCommits = Objects.equals(
-                        ReflectiveAccess.getIfPresent(controller.getBrokerConfig(), "getConfigManagerVersion"), "v2")
-                || ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isPersistConsumerOffsetIncrementally");
+        this.savesOnlyCommits = Objects.equals(Member.CONFIG_STORE.call(controller.getBrokerConfig()), "v2")
+                || Member.SAVES_INCREMENTALLY.isTrue(controller.getBrokerConfig());
     }
 
     /** Returns the file in which the manager keeps its table, or null if it uses RocksDB. */
@@ -124,9 +118,7 @@ public final class StockOffsetTable implements BrokerOffsets {
         Map<Integer, Long> removed = table.remove(row);
         if (removed != null) {
             removed.keySet().forEach(queueId -> cancelReset(row, queueId));
-            if (removeStored != null) {
-                removeStored.invoke(row);
-            }
+            Member.REMOVE_STORED_ROW.call(manager, row);
         }
     }
 

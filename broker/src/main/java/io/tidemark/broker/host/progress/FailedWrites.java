@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.progress;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.port.Role;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -24,9 +24,8 @@ public final class FailedWrites {
     /** Must be called before the broker starts. */
     public FailedWrites(BrokerController controller, DefaultMessageStore store) {
         this.store = store;
-        boolean hasBridge = ReflectiveAccess.getIfPresent(controller, "getEscapeBridge") != null;
-        this.dropsWhileBusy = !hasBridge
-                && ReflectiveAccess.isTrue(controller.getMessageStoreConfig(), "isEnableScheduleAsyncDeliver");
+        boolean hasBridge = Member.BRIDGE.exists();
+        this.dropsWhileBusy = !hasBridge && Member.ASYNC_DELAYS.isTrue(controller.getMessageStoreConfig());
         if (hasBridge) {
             WatchedBridge.install(controller, () -> failed = true);
         }

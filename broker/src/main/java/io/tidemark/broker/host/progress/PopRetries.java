@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.progress;
 
 import io.tidemark.broker.host.log.WriteBarrier;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.OwnService;
@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One queue of the revive topic, which has POP's checkpoints and acknowledgements. The broker writes a retry for each message that was
@@ -24,9 +22,6 @@ public final class PopRetries implements OwnService {
     private final SystemOffset offset;
     private final BooleanSupplier hasLocalRecords;
 
-    /** Supplies the map of the checkpoints whose retries are in flight. Supplies null in 5.0, which has none. */
-    private final Supplier<@Nullable Object> inFlight;
-
     private final SettledOffset settled;
 
     private PopRetries(HeldReviveService service, String topic, int queueId, Broker broker, WriteBarrier barrier) {
@@ -35,18 +30,17 @@ public final class PopRetries implements OwnService {
         this.settled = new SettledOffset(barrier);
         this.offset = new SystemOffset(broker.offsets(), broker.log(), topic, "CID_RMQ_SYS_REVIVE_GROUP", queueId);
         this.hasLocalRecords = broker::hasLocalPopRecords;
-        this.inFlight = ReflectiveAccess.optionalField(service, "inflightReviveRequestMap");
     }
 
     /** Replaces the revive threads of a broker that has not started them. */
     public static List<OwnService> install(BrokerController controller, Broker broker, WriteBarrier barrier) {
-        Object processor = ReflectiveAccess.field(controller, "ackMessageProcessor");
-        String topic = (String) ReflectiveAccess.field(processor, "reviveTopic");
-        Object[] threads = (Object[]) ReflectiveAccess.field(processor, "popReviveServices");
+        Object processor = Member.ACKS.get(controller);
+        String topic = (String) Member.REVIVE_TOPIC.get(processor);
+        Object[] threads = (Object[]) Member.REVIVE_THREADS.get(processor);
         List<OwnService> queues = new ArrayList<>();
         for (int queueId = 0; queueId < threads.length; queueId++) {
             HeldReviveService service = new HeldReviveService(controller, topic, queueId);
-            service.setShouldRunPopRevive((Boolean) ReflectiveAccess.field(threads[queueId], "shouldRunPopRevive"));
+            service.setShouldRunPopRevive((Boolean) Member.REVIVES.get(threads[queueId]));
             threads[queueId] = service;
             queues.add(new PopRetries(service, topic, queueId, broker, barrier));
         }
@@ -61,7 +55,7 @@ public final class PopRetries implements OwnService {
     @Override
     public synchronized Cursor cursor() {
         long committed = offset.get();
-        Map<?, ?> retries = (Map<?, ?>) inFlight.get();
+        Map<?, ?> retries = (Map<?, ?>) Member.RETRIES_IN_FLIGHT.call(service);
         boolean isIdle = retries == null || retries.isEmpty();
         if (isIdle && !service.isReleased()) {
             settled.set(committed);

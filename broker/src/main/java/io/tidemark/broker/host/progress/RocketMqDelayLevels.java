@@ -1,10 +1,7 @@
 package io.tidemark.broker.host.progress;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.port.DelayLevels;
-import java.lang.reflect.Constructor;
-import java.nio.file.Path;
-import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +13,7 @@ import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +25,6 @@ public final class RocketMqDelayLevels implements DelayLevels {
     /** A task that is due sooner is no first task: each later one follows its predecessor by 100 ms. */
     private static final long FIRST_DELAY_MILLIS_MIN = 150;
 
-    private final Object service;
     private final AtomicBoolean started;
     private final Map<Integer, Long> table;
     private final Set<Integer> levels;
@@ -35,26 +32,45 @@ public final class RocketMqDelayLevels implements DelayLevels {
     /** Supplies the executor of the latest start. Supplies null before 4.9.3, whose timer has no accessible queue. */
     private final Supplier<@Nullable Object> executors;
 
-    private final Constructor<?> newTask;
+    private final BiFunction<Integer, Long, Runnable> newTask;
     private @Nullable ScheduledThreadPoolExecutor executor;
 
     /** When the held tasks were due. */
     private long dueNanos;
 
-    /** @param service the broker's in 5.x, and the store's in 4.9 */
-    @SuppressWarnings("unchecked")
-    public RocketMqDelayLevels(Object service) {
-        this.service = service;
-        this.started = (AtomicBoolean) ReflectiveAccess.field(service, "started");
-        this.table = (Map<Integer, Long>) ReflectiveAccess.field(service, "offsetTable");
-        this.levels = ((Map<Integer, ?>) ReflectiveAccess.field(service, "delayLevelTable")).keySet();
-        this.executors = ReflectiveAccess.optionalField(service, "deliverExecutorService");
-        this.newTask =
-                ReflectiveAccess.innerConstructor(service, "DeliverDelayedMessageTimerTask", int.class, long.class);
+    /** @param newTask creates the task that delivers a level from an offset on */
+    RocketMqDelayLevels(
+            AtomicBoolean started,
+            Map<Integer, Long> table,
+            Set<Integer> levels,
+            Supplier<@Nullable Object> executors,
+            BiFunction<Integer, Long, Runnable> newTask) {
+        this.started = started;
+        this.table = table;
+        this.levels = levels;
+        this.executors = executors;
+        this.newTask = newTask;
     }
 
-    public Path file() {
-        return Paths.get((String) ReflectiveAccess.get(service, "configFilePath"));
+    /** @param service the broker's in 5.x, and the store's in 4.9 */
+    @SuppressWarnings("unchecked")
+    public static DelayLevels of(Object service) {
+        return new RocketMqDelayLevels(
+                (AtomicBoolean) Member.DELAYS_STARTED.get(service),
+                (Map<Integer, Long>) Member.DELAY_OFFSETS.get(service),
+                ((Map<Integer, ?>) Member.DELAYS.get(service)).keySet(),
+                () -> Member.DELAY_EXECUTOR.call(service),
+                (level, offset) -> (Runnable) Member.NEW_DELIVERY.create(service, level, offset));
+    }
+
+    /** Returns levels that never start, so that the plug-in neither publishes nor takes their offsets. */
+    public static DelayLevels none() {
+        return new RocketMqDelayLevels(
+                new AtomicBoolean(),
+                Collections.emptyMap(),
+                Collections.emptySet(),
+                () -> null,
+                (level, offset) -> () -> {});
     }
 
     @Override
@@ -108,11 +124,7 @@ public final class RocketMqDelayLevels implements DelayLevels {
         for (int level : levels) {
             Long taken = offsets.get(level);
             long offset = taken == null ? table.getOrDefault(level, 0L) : table.merge(level, taken, Math::max);
-            try {
-                schedule((Runnable) newTask.newInstance(service, level, offset));
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot schedule the delivery of delay level " + level, e);
-            }
+            schedule(newTask.apply(level, offset));
         }
     }
 

@@ -1,16 +1,14 @@
 package io.tidemark.broker.host.progress;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.OwnService;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
-import java.util.function.Supplier;
 import org.apache.rocketmq.store.MessageStore;
 import org.apache.rocketmq.store.timer.TimerCheckpoint;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerRequest;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The broker's delivery of timer messages, which POP's checkpoints are too. The cursor is a time and a log position: the log has a copy
@@ -20,43 +18,33 @@ import org.jspecify.annotations.Nullable;
  * broker resumes as a stock broker does, and {@link TimerDeliveries} leaves out each single copy that the log already has.
  */
 public final class TimerMessages implements OwnService {
-    private static final String QUEUE_FIELD = "dequeuePutQueue";
 
     private final TimerMessageStore timers;
     private final TimerCheckpoint saved;
     private final MessageStore store;
-    private final Supplier<@Nullable Object> state;
-    private final Supplier<@Nullable Object> isMaster;
-    private final ReflectiveAccess.@Nullable Call usesRocksDb;
+
     private final TimerDeliveries deliveries;
     private volatile boolean holds;
 
     private TimerMessages(TimerMessageStore timers, MessageStore store) {
         this.timers = timers;
-        this.saved = (TimerCheckpoint) ReflectiveAccess.field(timers, "timerCheckpoint");
+        this.saved = (TimerCheckpoint) Member.TIMER_CHECKPOINT.get(timers);
         this.store = store;
-        this.state = reader("state");
-        this.isMaster = reader("shouldRunningDequeue");
-        this.usesRocksDb = ReflectiveAccess.optionalMethod(store.getMessageStoreConfig(), "isTimerRocksDBEnable");
-        int capacity = ((BlockingQueue<?>) ReflectiveAccess.field(timers, QUEUE_FIELD)).remainingCapacity();
+
+        int capacity = ((BlockingQueue<?>) Member.DUE_TIMERS.get(timers)).remainingCapacity();
         this.deliveries = new TimerDeliveries(capacity, this::delivers, this::uncount);
     }
 
     /** Replaces the queue of a {@code TimerMessageStore} that has not started. */
     public static OwnService install(Object timers, MessageStore store) {
         TimerMessages service = new TimerMessages((TimerMessageStore) timers, store);
-        ReflectiveAccess.set(timers, QUEUE_FIELD, service.deliveries);
+        Member.DUE_TIMERS.set(timers, service.deliveries);
         return service;
     }
 
-    /** Fails now if RocketMQ lacks the field. */
-    private Supplier<@Nullable Object> reader(String field) {
-        ReflectiveAccess.field(timers, field);
-        return ReflectiveAccess.optionalField(timers, field);
-    }
-
     private boolean delivers() {
-        return Objects.equals(isMaster.get(), true) && Objects.equals(state.get(), TimerMessageStore.RUNNING);
+        return Member.DELIVERS_TIMERS.isTrue(timers)
+                && Objects.equals(Member.TIMER_STATE.get(timers), TimerMessageStore.RUNNING);
     }
 
     /** Takes a message out of the broker's count of waiting ones, which has only those that entered the wheel. */
@@ -97,7 +85,7 @@ public final class TimerMessages implements OwnService {
     }
 
     private boolean usesRocksDb() {
-        return usesRocksDb != null && (Boolean) usesRocksDb.get();
+        return Member.ROCKSDB_TIMERS.isTrue(store.getMessageStoreConfig());
     }
 
     @Override

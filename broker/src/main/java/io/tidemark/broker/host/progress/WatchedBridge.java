@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.progress;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.failover.EscapeBridge;
@@ -21,7 +21,7 @@ final class WatchedBridge extends EscapeBridge {
     }
 
     static void install(BrokerController controller, Runnable onFailure) {
-        ReflectiveAccess.set(controller, "escapeBridge", new WatchedBridge(controller, onFailure));
+        Member.BRIDGE.set(controller, new WatchedBridge(controller, onFailure));
     }
 
     @Override

@@ -3,18 +3,13 @@ package io.tidemark.broker.host.release;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.rocketmq.common.MQVersion;
 
 /** A release of RocketMQ. Immutable. */
 public final class RocketMqVersion {
     /** The releases that the scenarios run. */
     private static final List<String> TESTED = Arrays.asList("4.9.3", "4.9.7", "5.1.4", "5.3.3", "5.5.0", "5.5.1");
-
-    private static final Pattern BEFORE_4_9_4 = Pattern.compile("4\\.([0-8]\\..*|9\\.[0-3])");
-
-    /** These lack {@code MessageStoreConfig.getMappedFileSizeCommitLog}, and the JVM reports that only at its first call. */
-    private static final Pattern BEFORE_4_5_2 = Pattern.compile("4\\.([0-4]\\..*|5\\.[01])");
 
     private final String name;
 
@@ -33,17 +28,26 @@ public final class RocketMqVersion {
 
     /** Whether the broker sends a consumer that pulls beyond the end of a complete queue to its start, not to its end. */
     public boolean restartsQueues() {
-        return BEFORE_4_9_4.matcher(name).matches();
+        return !isAtLeast("4.9.4");
     }
 
-    /** Whether the crash recovery of a DLedger member can cut its queues too short. No release since 5.2.0 has a fix. */
-    public boolean cutsDledgerQueues() {
-        return !name.matches("(4|5\\.[01])\\..*");
+    /** A name without numbers, such as HIGHER.VERSION, is later than all. */
+    boolean isAtLeast(String release) {
+        return rank(name) >= rank(release);
+    }
+
+    private static long rank(String release) {
+        return release.matches("\\d+\\.\\d+\\.\\d+(\\..*)?")
+                ? Stream.of(release.split("\\.", -1))
+                        .limit(3)
+                        .mapToLong(Long::parseLong)
+                        .reduce(0, (high, low) -> 1_000 * high + low)
+                : Long.MAX_VALUE;
     }
 
     /** @throws IllegalStateException if the release is too old for the plug-in */
     public void requireSupported() {
-        if (BEFORE_4_5_2.matcher(name).matches()) {
+        if (!isAtLeast(Mechanism.OFFSETS.since)) {
             throw new IllegalStateException("RocketMQ " + name
                     + " is too old for the plug-in. Upgrade the broker to 4.9 or newer, or remove the plug-in's jar");
         }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.host.remoting;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.PluginLog;
@@ -162,5 +163,15 @@ public final class Exchange {
     /** Returns the queue id of a request that has a {@link #row}. */
     public int queueId() {
         return (int) Long.parseLong(field("queueId"));
+    }
+
+    /** Returns the position that the request names, or null. Leaves out light message queues, of which a broker can have millions. */
+    public @Nullable Position position() {
+        String topic = field("topic");
+        String group = field("consumerGroup");
+        long queueId = number("queueId");
+        return topic.isEmpty() || topic.startsWith("%LMQ%") || group.isEmpty() || queueId < 0
+                ? null
+                : new Position(topic, group, (int) queueId);
     }
 }

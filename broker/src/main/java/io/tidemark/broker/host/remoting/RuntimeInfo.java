@@ -2,8 +2,8 @@ package io.tidemark.broker.host.remoting;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Collections;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -11,20 +11,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds the plug-in's fields to the response that {@code mqadmin brokerStatus} prints. */
 public final class RuntimeInfo {
-    public static final int REQUEST_CODE = 28;
+    private static final int REQUEST_CODE = 28;
 
     private RuntimeInfo() {}
 
-    /** Shows why the plug-in does nothing. No other request is wrapped then. */
-    public static void showInactive(BrokerController controller, String cause) {
-        Map<String, String> fields = Collections.singletonMap("tidemarkCause", cause);
+    public static void show(BrokerController controller, Supplier<Map<String, String>> fields) {
         for (StockProcessor stock : StockProcessor.of(controller, REQUEST_CODE)) {
-            stock.wrap((connection, request) -> with(fields, stock.processor.processRequest(connection, request)));
+            stock.wrap(
+                    (connection, request) -> with(fields.get(), stock.processor.processRequest(connection, request)));
         }
     }
 
     /** Adds fields to a response, whose body is {@code {"table":{"name":"value",...}}}. */
-    public static @Nullable RemotingCommand with(Map<String, String> fields, @Nullable RemotingCommand response) {
+    static @Nullable RemotingCommand with(Map<String, String> fields, @Nullable RemotingCommand response) {
         if (response != null && Exchange.succeeded(response) && response.getBody() != null) {
             StringBuilder start = new StringBuilder("\"table\":{");
             fields.forEach((name, value) -> start.append('"' + name + "\":\"" + escape(value) + "\","));

@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.remoting;
 
 import io.netty.channel.ChannelHandlerContext;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -29,13 +29,10 @@ public final class StockProcessor {
     }
 
     private StockProcessor(RemotingServer server, int code) {
-        Object own =
-                ReflectiveAccess.method(server, "getProcessorPair", int.class).invoke(code);
-        Object pair = own != null
-                ? own
-                : ReflectiveAccess.field(server, "defaultRequestProcessorPair", "defaultRequestProcessor");
-        this.processor = (NettyRequestProcessor) ReflectiveAccess.get(pair, "getObject1");
-        this.executor = (ExecutorService) ReflectiveAccess.get(pair, "getObject2");
+        Object own = Member.PROCESSOR_OF_CODE.call(server, code);
+        Object pair = own != null ? own : Member.DEFAULT_PROCESSOR.get(server);
+        this.processor = (NettyRequestProcessor) Member.PROCESSOR.get(pair);
+        this.executor = (ExecutorService) Member.EXECUTOR.get(pair);
         this.isFallback = own == null;
         this.server = server;
         this.code = code;
@@ -43,9 +40,7 @@ public final class StockProcessor {
 
     /** Returns the processors of both of the broker's ports. */
     public static List<StockProcessor> of(BrokerController controller, int code) {
-        Object fast = ReflectiveAccess.getIfPresent(controller, "getFastRemotingServer");
-        RemotingServer fastServer =
-                (RemotingServer) (fast != null ? fast : ReflectiveAccess.field(controller, "fastRemotingServer"));
+        RemotingServer fastServer = (RemotingServer) Member.SECOND_PORT.get(controller);
         return Arrays.asList(
                 new StockProcessor(controller.getRemotingServer(), code), new StockProcessor(fastServer, code));
     }

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.replicas;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.member.Replication;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,18 +17,16 @@ public final class DledgerReplication implements Replication {
 
     @Override
     public String link() {
-        return ReflectiveAccess.isTrue(state, "isFollower") ? (String) ReflectiveAccess.get(state, "getSelfAddr") : "";
+        return Member.FOLLOWS.isTrue(state) ? (String) Member.OWN_ADDRESS.get(state) : "";
     }
 
     /** Only a leader knows which members respond. The others list all, so that they miss none once they lead. */
     @Override
     public Map<String, Long> peers() {
-        Object self = ReflectiveAccess.get(state, "getSelfId");
-        Map<?, ?> live = ReflectiveAccess.isTrue(state, "isLeader")
-                ? (Map<?, ?>) ReflectiveAccess.getIfPresent(state, "getPeersLiveTable")
-                : null;
+        Object self = Member.OWN_ID.get(state);
+        Map<?, ?> live = Member.LEADS.isTrue(state) ? (Map<?, ?>) Member.LIVE_PEERS.call(state) : null;
         Map<String, Long> peers = new LinkedHashMap<>();
-        ((Map<?, ?>) ReflectiveAccess.get(state, "getPeerMap")).forEach((id, address) -> {
+        ((Map<?, ?>) Member.PEERS.get(state)).forEach((id, address) -> {
             if (!id.equals(self) && (live == null || !Objects.equals(live.get(id), false))) {
                 peers.put(address.toString(), System.nanoTime());
             }

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.replicas;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.member.Replication;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -8,7 +8,6 @@ import java.nio.channels.SocketChannel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The connections of RocketMQ's HA service, with or without a controller. */
@@ -17,11 +16,9 @@ public final class HaReplication implements Replication {
     private static final long IMPLAUSIBLE_OFFSET = 1L << 56;
 
     private final Object service;
-    private final Supplier<@Nullable Object> client;
 
     public HaReplication(Object service) {
         this.service = service;
-        this.client = ReflectiveAccess.optionalField(service, "haClient");
     }
 
     @Override
@@ -38,13 +35,12 @@ public final class HaReplication implements Replication {
             peers.put(name(master.getInetAddress(), master.getPort()), 0L);
         }
         for (Object connection : connections()) {
-            Socket slave = socketOf(connection);
-            long acknowledged = (Long) ReflectiveAccess.field(connection, "slaveAckOffset");
+            Socket slave = socket(Member.SLAVE_SOCKET.call(connection));
+            long acknowledged = (Long) Member.SLAVE_END.get(connection);
             // A health check of the port never acknowledges an offset.
             if (slave != null && acknowledged >= 0 && acknowledged < IMPLAUSIBLE_OFFSET) {
-                Object reader = ReflectiveAccess.field(connection, "readSocketService");
-                peers.put(name(slave.getInetAddress(), slave.getPort()), (Long)
-                        ReflectiveAccess.field(reader, "lastReadTimestamp"));
+                Object reader = Member.SLAVE_READER.get(connection);
+                peers.put(name(slave.getInetAddress(), slave.getPort()), (Long) Member.SLAVE_HEARD.get(reader));
             }
         }
         return peers;
@@ -58,8 +54,8 @@ public final class HaReplication implements Replication {
     public long acknowledgedEnd(long startMax) {
         long end = -1;
         for (Object connection : connections()) {
-            long start = (Long) ReflectiveAccess.field(connection, "slaveRequestOffset");
-            long acknowledged = (Long) ReflectiveAccess.field(connection, "slaveAckOffset");
+            long start = (Long) Member.SLAVE_START.get(connection);
+            long acknowledged = (Long) Member.SLAVE_END.get(connection);
             if (start >= 0 && start <= startMax && acknowledged < IMPLAUSIBLE_OFFSET) {
                 end = Math.max(end, acknowledged);
             }
@@ -70,25 +66,23 @@ public final class HaReplication implements Replication {
     /** Returns the log position at which the newest epoch begins, or null without one. Needs a controller. */
     @Nullable
     public Long epochStart() {
-        List<?> epochs = (List<?>) ReflectiveAccess.get(service, "getEpochEntries");
-        return epochs.isEmpty() ? null : (Long) ReflectiveAccess.get(epochs.get(epochs.size() - 1), "getStartOffset");
+        List<?> epochs = (List<?>) Member.EPOCHS.get(service);
+        return epochs.isEmpty() ? null : (Long) Member.EPOCH_START.get(epochs.get(epochs.size() - 1));
     }
 
     private Object[] connections() {
-        List<?> connections = (List<?>) ReflectiveAccess.field(service, "connectionList");
+        List<?> connections = (List<?>) Member.SLAVES.get(service);
         synchronized (connections) {
             return connections.toArray();
         }
     }
 
     private @Nullable Socket toMaster() {
-        Object current = client.get();
-        return current == null ? null : socketOf(current);
+        return socket(Member.MASTER_SOCKET.call(Member.HA_CLIENT.call(service)));
     }
 
-    private static @Nullable Socket socketOf(Object owner) {
-        SocketChannel channel = (SocketChannel)
-                ReflectiveAccess.optionalField(owner, "socketChannel").get();
+    private static @Nullable Socket socket(@Nullable Object field) {
+        SocketChannel channel = (SocketChannel) field;
         return channel != null && channel.isOpen() && channel.isConnected() ? channel.socket() : null;
     }
 

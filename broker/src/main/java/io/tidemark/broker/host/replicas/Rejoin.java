@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.replicas;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.port.Role;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -29,12 +29,13 @@ public final class Rejoin {
 
     /** Returns null without a controller, and in an early release of RocketMQ 5 that cannot register in the background. */
     public static @Nullable Rejoin of(BrokerController controller) {
-        Object replicas = ReflectiveAccess.getIfPresent(controller, "getReplicasManager");
-        ReflectiveAccess.Call register =
-                replicas == null ? null : ReflectiveAccess.optionalMethod(replicas, "registerBrokerWhenRoleChange");
-        return register == null
+        Object replicas = Member.REPLICAS.call(controller);
+
+        return !Member.REGISTER.isOf(replicas)
                 ? null
-                : new Rejoin(() -> controller.getSlaveSynchronize().getMasterAddr() != null, register::invoke);
+                : new Rejoin(
+                        () -> controller.getSlaveSynchronize().getMasterAddr() != null,
+                        () -> Member.REGISTER.call(replicas));
     }
 
     /** Must be polled. */

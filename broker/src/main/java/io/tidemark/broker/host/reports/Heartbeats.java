@@ -2,7 +2,7 @@ package io.tidemark.broker.host.reports;
 
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.lag.Subscriber;
 import io.tidemark.broker.lag.Subscriber.Style;
 import io.tidemark.broker.sync.port.PluginLog;
@@ -27,7 +27,6 @@ import java.util.stream.Collectors;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The subscriptions of each consumer, read from its heartbeats. RocketMQ keeps one set per group, which every heartbeat
@@ -50,8 +49,6 @@ public final class Heartbeats {
     /** The open connections that have announced a consumer, whether or not the broker has registered it. */
     private final Set<Channel> senders = ConcurrentHashMap.newKeySet();
 
-    private volatile @Nullable Class<?> bodyType;
-
     public Heartbeats(PluginLog logger) {
         this.logger = logger;
     }
@@ -59,16 +56,16 @@ public final class Heartbeats {
     /** Records a heartbeat that the broker has accepted. A failure costs only a diagnosis, so it must not stop the plug-in. */
     public void record(Channel connection, RemotingCommand request) {
         try {
-            Object heartbeat = RemotingSerializable.decode(request.getBody(), bodyType());
+            Object heartbeat = RemotingSerializable.decode(request.getBody(), Member.CONSUMERS.owner());
             // With useHeartbeatV2, a client leaves out subscriptions that have not changed.
-            if (!ReflectiveAccess.isTrue(heartbeat, "isWithoutSub")) {
+            if (!Member.OMITS_SUBSCRIPTIONS.isTrue(heartbeat)) {
                 connection.attr(CONSUMERS).set(consumers(heartbeat, request.getLanguage()));
             }
             groups.addAll(consumersOf(connection).keySet());
             if (!consumersOf(connection).isEmpty() && senders.add(connection)) {
                 connection.closeFuture().addListener(closed -> senders.remove(connection));
             }
-        } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
+        } catch (RuntimeException | LinkageError e) {
             connection.attr(CONSUMERS).set(Collections.emptyMap());
             if (!hasLogged.getAndSet(true)) {
                 logger.warn("cannot read a heartbeat from " + connection.remoteAddress()
@@ -77,40 +74,32 @@ public final class Heartbeats {
         }
     }
 
-    private Class<?> bodyType() throws ClassNotFoundException {
-        Class<?> type = bodyType;
-        if (type == null) {
-            type = ReflectiveAccess.protocolClass("heartbeat.HeartbeatData");
-            bodyType = type;
-        }
-        return type;
-    }
-
     private static Map<String, Subscriber> consumers(Object heartbeat, LanguageCode language) {
         Map<String, Subscriber> consumers = new HashMap<>();
-        String clientId = text(heartbeat, "getClientID");
-        for (Object consumer : elements(heartbeat, "getConsumerDataSet")) {
-            String model = text(consumer, "getMessageModel");
+        String clientId = text(heartbeat, Member.CLIENT_ID);
+        for (Object consumer : elements(heartbeat, Member.CONSUMERS)) {
+            String model = text(consumer, Member.CONSUMER_MODEL);
             if (model.equals("CLUSTERING") || model.equals("BROADCASTING")) {
                 Map<String, String> filters = new HashMap<>();
-                elements(consumer, "getSubscriptionDataSet")
+                elements(consumer, Member.SUBSCRIPTIONS)
                         .forEach(each -> filters.put(
-                                text(each, "getTopic"),
-                                filter(text(each, "getExpressionType"), text(each, "getSubString"))));
-                String type = text(consumer, "getConsumeType");
+                                text(each, Member.SUBSCRIBED_TOPIC),
+                                filter(text(each, Member.FILTER_TYPE), text(each, Member.FILTER))));
+                String type = text(consumer, Member.CONSUMER_TYPE);
                 Style style = model.equals("BROADCASTING")
                         ? Style.BROADCASTING
                         : type.equals("CONSUME_ACTIVELY") ? Style.PULL : Style.PUSH;
                 // The Java push consumer also commits after an empty pull, in correctTagsOffset.
                 boolean isJavaPush = language == LanguageCode.JAVA && type.equals("CONSUME_PASSIVELY");
-                consumers.put(text(consumer, "getGroupName"), new Subscriber(clientId, style, filters, isJavaPush));
+                consumers.put(
+                        text(consumer, Member.CONSUMER_GROUP), new Subscriber(clientId, style, filters, isJavaPush));
             }
         }
         return consumers;
     }
 
-    private static String text(Object target, String getter) {
-        return Objects.toString(ReflectiveAccess.method(target, getter).invoke(), "");
+    private static String text(Object target, Member getter) {
+        return Objects.toString(getter.call(target), "");
     }
 
     /** Returns a filter's text, which is the same for the same tags in any order, and for the same SQL however it is spaced. */
@@ -132,8 +121,8 @@ public final class Heartbeats {
         return tags.isEmpty() ? "*" : tags;
     }
 
-    private static Collection<?> elements(Object target, String getter) {
-        Object elements = ReflectiveAccess.method(target, getter).invoke();
+    private static Collection<?> elements(Object target, Member getter) {
+        Object elements = getter.call(target);
         return elements == null ? Collections.emptySet() : (Collection<?>) elements;
     }
 

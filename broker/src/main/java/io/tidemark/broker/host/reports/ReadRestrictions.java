@@ -1,8 +1,7 @@
 package io.tidemark.broker.host.reports;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.wire.QueueCause;
-import java.lang.reflect.Method;
 import java.util.Map;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.TopicConfig;
@@ -16,16 +15,8 @@ final class ReadRestrictions {
 
     private final BrokerController controller;
 
-    /** Null in RocketMQ 4.9. */
-    private final ReflectiveAccess.@Nullable Call isForbidden;
-
-    /** The class of a group's settings is in a different package in each major version. */
-    private @Nullable Method isEnabled;
-
     ReadRestrictions(BrokerController controller) {
         this.controller = controller;
-        this.isForbidden = ReflectiveAccess.optionalMethod(
-                controller.getSubscriptionGroupManager(), "getForbidden", String.class, String.class, int.class);
     }
 
     /** Returns the first setting that keeps a group from reading a topic, or null if there is none. */
@@ -35,13 +26,13 @@ final class ReadRestrictions {
         if (settings == null && isMissing(group)) {
             return QueueCause.GROUP_MISSING;
         }
-        if (settings != null && !isEnabled(settings)) {
+        if (settings != null && !Member.GROUP_ENABLED.isTrue(settings)) {
             return QueueCause.PAUSED;
         }
         TopicConfig config = controller.getTopicConfigManager().selectTopicConfig(topic);
         boolean forbidden = !PermName.isReadable(controller.getBrokerConfig().getBrokerPermission())
                 || (config != null && !PermName.isReadable(config.getPerm()))
-                || (isForbidden != null && (Boolean) isForbidden.get(group, topic, READ_INDEX));
+                || Member.FORBIDDEN.isTrue(controller.getSubscriptionGroupManager(), group, topic, READ_INDEX);
         return forbidden ? QueueCause.READ_FORBIDDEN : null;
     }
 
@@ -54,14 +45,5 @@ final class ReadRestrictions {
     private @Nullable Object settings(String group) {
         Map<String, ?> groups = controller.getSubscriptionGroupManager().getSubscriptionGroupTable();
         return groups.get(group);
-    }
-
-    private boolean isEnabled(Object settings) {
-        try {
-            isEnabled = isEnabled == null ? settings.getClass().getMethod("isConsumeEnable") : isEnabled;
-            return (Boolean) isEnabled.invoke(settings);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot read consumeEnable of a group", e);
-        }
     }
 }

@@ -3,7 +3,7 @@ package io.tidemark.broker.host.reports;
 import io.netty.channel.Channel;
 import io.tidemark.broker.host.dledger.DledgerQueues;
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.lag.Subscriber;
 import io.tidemark.broker.member.CommitPace;
@@ -54,9 +54,6 @@ public final class RocketMqCoverage implements Coverage {
     private final @Nullable DledgerQueues dledger;
     private final boolean isInProxy;
 
-    /** Null before RocketMQ 5. */
-    private final ReflectiveAccess.@Nullable Call pullOffsets;
-
     /** By group, for the connected pull consumers. */
     private final Map<String, CommitPace> paces = new HashMap<>();
 
@@ -80,8 +77,6 @@ public final class RocketMqCoverage implements Coverage {
         this.dledger = dledger;
         this.isInProxy = Stream.of(Thread.currentThread().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().equals("org.apache.rocketmq.proxy.ProxyStartup"));
-        this.pullOffsets = ReflectiveAccess.optionalMethod(
-                controller.getConsumerOffsetManager(), "queryPullOffset", String.class, String.class, int.class);
     }
 
     @Override
@@ -108,11 +103,11 @@ public final class RocketMqCoverage implements Coverage {
         } else {
             paces.clear();
         }
-        for (Gap gap : Gap.values()) {
-            if (gap.storeSwitch != null
-                    && ReflectiveAccess.isTrue(controller.getMessageStoreConfig(), gap.storeSwitch)) {
-                found.add(gap.found());
-            }
+        if (Member.ROCKSDB_TIMERS.isTrue(controller.getMessageStoreConfig())) {
+            found.add(Gap.ROCKSDB_TIMERS.found());
+        }
+        if (Member.ROCKSDB_TRANSACTIONS.isTrue(controller.getMessageStoreConfig())) {
+            found.add(Gap.ROCKSDB_TRANSACTIONS.found());
         }
         if (broker.hasLocalPopRecords()) {
             found.add(Gap.POP_RECORDS.found());
@@ -123,9 +118,9 @@ public final class RocketMqCoverage implements Coverage {
         if (isInProxy) {
             found.add(Gap.LOCAL_PROXY.found());
         }
-        if (ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableControllerMode")
+        if (Member.CONTROLLER_MODE.isTrue(controller.getBrokerConfig())
                 && controller.getBrokerConfig().isSlaveReadEnable()
-                && !ReflectiveAccess.isTrue(controller.getMessageStoreConfig(), "isAllAckInSyncStateSet")) {
+                && !Member.ALL_REPLICAS_ACKNOWLEDGE.isTrue(controller.getMessageStoreConfig())) {
             found.add(Gap.SLAVE_READS.found());
         }
         int levelsCovered = version.restartsQueues() ? 0 : DELAY_LEVELS_MAX; // both end with 4.9.3
@@ -147,7 +142,7 @@ public final class RocketMqCoverage implements Coverage {
         paces.keySet().retainAll(topics.keySet());
         Set<String> late = new HashSet<>();
         long uncommitted = 0;
-        boolean isKnown = pullOffsets != null;
+        boolean isKnown = Member.PULL_OFFSET.exists();
         for (String group : topics.keySet()) {
             CommitPace pace = paces.computeIfAbsent(group, absent -> new CommitPace(this::fetched));
             pace.follow(rows.getOrDefault(group, Collections.emptySet()));
@@ -165,8 +160,9 @@ public final class RocketMqCoverage implements Coverage {
     /** RocketMQ 4.9 does not record pulls, so the queue's end stands in for them. */
     private long fetched(String row, int queueId) {
         String topic = RowNames.topic(row);
-        if (pullOffsets != null) {
-            return (Long) pullOffsets.get(RowNames.group(row), topic, queueId);
+        if (Member.PULL_OFFSET.exists()) {
+            return (Long)
+                    Member.PULL_OFFSET.get(controller.getConsumerOffsetManager(), RowNames.group(row), topic, queueId);
         }
         // The store would create the queue of a deleted topic again.
         return hasAny(Collections.singleton(topic)) ? log.queueEnd(topic, queueId) : 0;
@@ -182,11 +178,11 @@ public final class RocketMqCoverage implements Coverage {
     }
 
     private void addLightQueues(List<Uncovered> found) {
-        if (!ReflectiveAccess.isTrue(controller.getMessageStoreConfig(), "isEnableLmq")) {
+        if (!Member.LIGHT_QUEUES.isTrue(controller.getMessageStoreConfig())) {
             return;
         }
-        Map<?, ?> separate =
-                (Map<?, ?>) ReflectiveAccess.getIfPresent(controller.getConsumerOffsetManager(), "getLmqOffsetTable");
+        Object manager = controller.getConsumerOffsetManager();
+        Map<?, ?> separate = Member.LIGHT_OFFSETS.isOf(manager) ? (Map<?, ?>) Member.LIGHT_OFFSETS.call(manager) : null;
         Set<String> groups = Stream.concat(
                         broker.offsets().rows().keySet().stream().filter(row -> row.startsWith(LIGHT_PREFIX)),
                         separate == null
@@ -196,8 +192,7 @@ public final class RocketMqCoverage implements Coverage {
                 .map(RowNames::group)
                 .collect(Collectors.toSet());
         // This manager keeps those offsets only in RocksDB.
-        boolean areHidden = Objects.equals(
-                ReflectiveAccess.getIfPresent(controller.getBrokerConfig(), "getConfigManagerVersion"), "v2");
+        boolean areHidden = Objects.equals(Member.CONFIG_STORE.call(controller.getBrokerConfig()), "v2");
         if (!groups.isEmpty() || areHidden) {
             found.add(Gap.LIGHT_QUEUES.foundIn(groups, Forecast.NO_FIGURE));
         }

@@ -3,7 +3,7 @@ package io.tidemark.broker.host.reports;
 import io.netty.channel.Channel;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.offsets.PullOffsets;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.lag.Filter;
 import io.tidemark.broker.lag.Queues;
 import io.tidemark.broker.lag.Subscriber;
@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongPredicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
@@ -51,13 +50,6 @@ public final class RocketMqQueues implements Queues {
     private final ReadRestrictions restrictions;
     private final DefaultMessageStore store;
 
-    // The result types of these methods differ between versions.
-    private final ReflectiveAccess.Call findQueue;
-    private final ReflectiveAccess.Call findSubscription;
-
-    private final Supplier<@Nullable Object> locks;
-    private final boolean hasIterators;
-
     public RocketMqQueues(BrokerController controller, RocketMqLog log, Heartbeats heartbeats, PullOffsets pulls) {
         this.controller = controller;
         this.log = log;
@@ -65,11 +57,6 @@ public final class RocketMqQueues implements Queues {
         this.pulls = pulls;
         this.restrictions = new ReadRestrictions(controller);
         this.store = log.store();
-        this.findQueue = ReflectiveAccess.method(store, "findConsumeQueue", String.class, int.class);
-        this.findSubscription = ReflectiveAccess.method(
-                controller.getConsumerManager(), "findSubscriptionData", String.class, String.class);
-        this.locks = ReflectiveAccess.optionalField(controller.getRebalanceLockManager(), "mqLockTable");
-        this.hasIterators = ReflectiveAccess.optionalMethod(store, "getQueueStore") != null;
     }
 
     @Override
@@ -108,14 +95,16 @@ public final class RocketMqQueues implements Queues {
             // Only a tiered store has this message.
             return from;
         }
-        Object queue = findQueue.get(topic, queueId);
+        Object queue = Member.FIND_QUEUE.get(store, topic, queueId);
         // An address in the extension file stands for a tag that is not known here.
         LongPredicate matches = code -> ConsumeQueueExt.isExtAddr(code) || tagCodes.contains((int) code);
         long offset = from;
         long before;
         do {
             before = offset;
-            offset = hasIterators ? Entries5.skip(queue, offset, to, matches) : skip4(queue, offset, to, matches);
+            offset = Member.QUEUE_STORE.exists()
+                    ? Entries5.skip(queue, offset, to, matches)
+                    : skip4(queue, offset, to, matches);
         } while (offset > before && offset < to);
         return Math.min(offset, to);
     }
@@ -164,15 +153,14 @@ public final class RocketMqQueues implements Queues {
 
     @Override
     public @Nullable Filter filter(String topic, String group) {
-        Object subscription = findSubscription.invoke(group, topic);
+        Object subscription = Member.FIND_SUBSCRIPTION.call(controller.getConsumerManager(), group, topic);
         if (subscription == null) {
             return null;
         }
-        if (SqlFilter.TYPE.equals(ReflectiveAccess.getIfPresent(subscription, "getExpressionType"))) {
-            return SqlFilter.of(
-                    store, topic, group, String.valueOf(ReflectiveAccess.getIfPresent(subscription, "getSubString")));
+        if (SqlFilter.TYPE.equals(Member.FILTER_TYPE.call(subscription))) {
+            return SqlFilter.of(store, topic, group, String.valueOf(Member.FILTER.call(subscription)));
         }
-        Set<?> codes = (Set<?>) ReflectiveAccess.getIfPresent(subscription, "getCodeSet");
+        Set<?> codes = (Set<?>) Member.TAG_CODES.call(subscription);
         if (codes == null || codes.isEmpty()) {
             return Filter.ALL;
         }
@@ -200,16 +188,16 @@ public final class RocketMqQueues implements Queues {
 
     @Override
     public @Nullable QueueClient lockHolder(String topic, String group, int queueId) {
-        Map<?, ?> table = (Map<?, ?>) locks.get();
+        Map<?, ?> table = (Map<?, ?>) Member.LOCKS.call(controller.getRebalanceLockManager());
         Map<?, ?> ofGroup = table == null ? null : (Map<?, ?>) table.get(group);
         Object lock = ofGroup == null
                 ? null
                 : ofGroup.get(
                         new MessageQueue(topic, controller.getBrokerConfig().getBrokerName(), queueId));
-        if (lock == null || ReflectiveAccess.isTrue(lock, "isExpired")) {
+        if (lock == null || Member.LOCK_EXPIRED.isTrue(lock)) {
             return null;
         }
-        String id = Objects.toString(ReflectiveAccess.getIfPresent(lock, "getClientId"), "");
+        String id = Objects.toString(Member.LOCK_HOLDER.call(lock), "");
         return new QueueClient(
                 id,
                 connections(group).values().stream()

@@ -2,7 +2,6 @@ package io.tidemark.broker.host.requests;
 
 import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.remoting.Exchange;
-import io.tidemark.broker.host.remoting.RuntimeInfo;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.host.reports.Heartbeats;
 import io.tidemark.broker.host.resets.ConsumerResets;
@@ -91,7 +90,7 @@ public final class RequestHooks {
         handlers.put(UPDATE_CONSUMER_OFFSET, this::commit);
         handlers.put(POP_MESSAGE, this::pop);
         handlers.put(HEART_BEAT, this::heartbeat);
-        handlers.put(RuntimeInfo.REQUEST_CODE, this::runtimeInfo);
+
         handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, admin::searchOffset);
         handlers.put(GET_MAX_OFFSET, admin::lookUp);
         handlers.put(GET_CONSUME_STATS, admin::consumeStats);
@@ -255,9 +254,5 @@ public final class RequestHooks {
     private boolean isConsumer(Exchange exchange) {
         ConsumerGroupInfo group = controller.getConsumerManager().getConsumerGroupInfo(exchange.field("consumerGroup"));
         return group != null && group.getChannelInfoTable().containsKey(exchange.connection.channel());
-    }
-
-    private @Nullable RemotingCommand runtimeInfo(Exchange exchange) throws Exception {
-        return RuntimeInfo.with(replicator.statusFields(), exchange.process());
     }
 }

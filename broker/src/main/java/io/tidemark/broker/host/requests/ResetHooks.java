@@ -2,9 +2,9 @@ package io.tidemark.broker.host.requests;
 
 import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.remoting.Exchange;
-import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.lag.SentResets;
 import io.tidemark.broker.lag.SentResets.Commit;
+import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.AdminChanges;
@@ -13,18 +13,13 @@ import io.tidemark.broker.wire.AdminCommand;
 import java.util.Collections;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.Nullable;
 
 /** Shows resets, pulls and commits to {@link SentResets}, and carries out its decisions. Thread-safe. */
 public final class ResetHooks {
-    private static final int PULL_MESSAGE = 11;
-    private static final int LITE_PULL_MESSAGE = 361;
-    private static final int FLAG_COMMIT = 0x1;
 
-    private final BrokerController controller;
     private final Replicator replicator;
     private final SentResets resets;
     private final PullOffsets pulls;
@@ -32,13 +27,12 @@ public final class ResetHooks {
     private final PluginLog logger;
 
     public ResetHooks(
-            BrokerController controller,
             Replicator replicator,
             SentResets resets,
             PullOffsets pulls,
             Predicate<String> isStaticTopic,
             PluginLog logger) {
-        this.controller = controller;
+
         this.replicator = replicator;
         this.resets = resets;
         this.pulls = pulls;
@@ -46,18 +40,9 @@ public final class ResetHooks {
         this.logger = logger;
     }
 
-    /** Wraps the processors of pulls. */
-    public void install() {
-        for (int code : new int[] {PULL_MESSAGE, LITE_PULL_MESSAGE}) {
-            for (StockProcessor stock : StockProcessor.of(controller, code)) {
-                if (!stock.isFallback) {
-                    stock.wrap((connection, request) -> resets.isEmpty() && !pulls.needsRequests
-                            ? stock.processor.processRequest(connection, request)
-                            : new Exchange(connection, request, stock.processor, stock.executor, replicator, logger)
-                                    .handle(this::pull));
-                }
-            }
-        }
+    /** Whether pulls need not be reported at the moment. */
+    boolean isIdle() {
+        return resets.isEmpty() && !pulls.needsRequests;
     }
 
     /** Reports a reset that RocketMQ has made. */
@@ -79,17 +64,16 @@ public final class ResetHooks {
         }
     }
 
-    private @Nullable RemotingCommand pull(Exchange exchange) throws Exception {
-        String row = exchange.row();
-        long offset = exchange.number("queueOffset");
-        long flags = exchange.number("sysFlag");
-        if (row == null || offset < 0 || flags < 0) {
+    @Nullable
+    RemotingCommand pull(Exchange exchange, Position position, long offset, long flags) throws Exception {
+        if (isIdle()) {
             return exchange.process();
         }
-        int queueId = exchange.queueId();
+        String row = RowNames.of(position.topic, position.group);
+        int queueId = position.queueId;
         resets.pulled(row, queueId, offset, Math.max(0, exchange.number("maxMsgNums")));
-        if ((flags & FLAG_COMMIT) != 0 && !admits(exchange, row, queueId, true)) {
-            exchange.request.addExtField("sysFlag", Long.toString(flags & ~FLAG_COMMIT));
+        if ((flags & PullHook.FLAG_COMMIT) != 0 && !admits(exchange, row, queueId, true)) {
+            exchange.request.addExtField("sysFlag", Long.toString(flags & ~PullHook.FLAG_COMMIT));
         }
         RemotingCommand response = exchange.process();
         if (pulls.needsRequests) {

@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.requests;
 
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.replicas.HaReplication;
 import io.tidemark.broker.lag.Queues;
 import io.tidemark.broker.survivor.HostBroker;
@@ -30,18 +30,13 @@ public final class RocketMqSurvivorHost implements HostBroker {
     public RocketMqSurvivorHost(
             BrokerController controller, RocketMqLog log, Queues queues, BooleanSupplier followsEndedPolls) {
         this.followsEndedPolls = followsEndedPolls;
-        this.longPolls = (Map<?, ?>) ReflectiveAccess.field(controller.getPullRequestHoldService(), "pullRequestTable");
+        this.longPolls = (Map<?, ?>) Member.LONG_POLLS.get(controller.getPullRequestHoldService());
         this.controller = controller;
         this.log = log;
         this.queues = queues;
-        this.controllerMode = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
-        Object service = ReflectiveAccess.getIfPresent(log.store(), "getHaService");
+        this.controllerMode = Member.CONTROLLER_MODE.isTrue(controller.getBrokerConfig());
+        Object service = Member.HA_SERVICE.call(log.store());
         this.slaves = service == null ? null : new HaReplication(service);
-    }
-
-    /** Whether consumers can read messages that the next master lacks. DLedger serves only what the next leader has. */
-    boolean canHaveSurvivors() {
-        return log.dledgerState() == null;
     }
 
     /** Under a controller, the configured role means nothing until the store has an epoch. */
@@ -124,8 +119,7 @@ public final class RocketMqSurvivorHost implements HostBroker {
     public boolean isBroadcasting(String group) {
         ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
         return consumers != null
-                && String.valueOf(ReflectiveAccess.getIfPresent(consumers, "getMessageModel"))
-                        .equals("BROADCASTING");
+                && String.valueOf(Member.GROUP_MODEL.call(consumers)).equals("BROADCASTING");
     }
 
     @Override

@@ -3,9 +3,8 @@ package io.tidemark.broker.host.requests;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.remoting.Exchange;
-import io.tidemark.broker.host.remoting.RuntimeInfo;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.survivor.Connection;
 import io.tidemark.broker.survivor.Correction;
@@ -18,7 +17,6 @@ import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.RowNames;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -31,20 +29,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows consumers' requests to {@link Survivors}, and carries out its corrections. These wrappers enclose the {@link RequestHooks}. */
 public final class SurvivorHooks {
-    private static final int PULL_MESSAGE = 11;
+
     private static final int QUERY_CONSUMER_OFFSET = 14;
     private static final int UPDATE_CONSUMER_OFFSET = 15;
     private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
     private static final int GET_MAX_OFFSET = 30;
     private static final int GET_MIN_OFFSET = 31;
     private static final int INVOKE_BROKER_TO_RESET_OFFSET = 222;
-    private static final int LITE_PULL_MESSAGE = 361;
 
     private static final int PULL_NOT_FOUND = 19;
     private static final int PULL_RETRY_IMMEDIATELY = 20;
     private static final int PULL_OFFSET_MOVED = 21;
 
-    private static final int FLAG_COMMIT = 0x1;
     private static final int FLAG_SUBSCRIPTION = 0x4;
     private static final int FLAG_LITE_PULL = 0x10;
 
@@ -62,28 +58,24 @@ public final class SurvivorHooks {
     private final PluginLog logger;
 
     public SurvivorHooks(
-            BrokerController controller, Replicator replicator, RocketMqSurvivorHost host, PluginLog logger) {
+            BrokerController controller,
+            Replicator replicator,
+            RocketMqSurvivorHost host,
+            SavedMessages saved,
+            PluginLog logger) {
         this.controller = controller;
         this.replicator = replicator;
         this.host = host;
-        this.saved = new SavedMessages(replicator.observes(), controller::getBrokerAddr, replicator::record, logger);
+        this.saved = saved;
         this.survivors = new Survivors(host, saved, System::nanoTime);
         this.logger = logger;
     }
 
     /** Wraps the processors, and starts a thread that ends with the replicator. */
     public void install() {
-        for (StockProcessor inner : StockProcessor.of(controller, RuntimeInfo.REQUEST_CODE)) {
-            inner.wrap((connection, request) -> RuntimeInfo.with(
-                    Collections.singletonMap("tidemarkSkipsAvoided", Long.toString(saved.total())),
-                    inner.processor.processRequest(connection, request)));
-        }
-        if (!host.canHaveSurvivors()) {
-            return;
-        }
+
         Map<Integer, Exchange.Handler> handlers = new HashMap<>();
-        handlers.put(PULL_MESSAGE, this::pull);
-        handlers.put(LITE_PULL_MESSAGE, this::pull);
+
         handlers.put(QUERY_CONSUMER_OFFSET, this::query);
         handlers.put(UPDATE_CONSUMER_OFFSET, this::commit);
         handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, this::lookUp);
@@ -99,11 +91,10 @@ public final class SurvivorHooks {
     private void wrap(int code, Exchange.Handler handler) {
         Exchange.Handler unlessIdle = exchange -> survivors.isIdle() ? exchange.process() : handler.handle(exchange);
         for (StockProcessor inner : StockProcessor.of(controller, code)) {
-            if (!inner.isFallback || (code != PULL_MESSAGE && code != LITE_PULL_MESSAGE)) {
-                inner.wrap((connection, request) -> new Exchange(
-                                connection, request, inner.processor, inner.executor, replicator, logger)
-                        .handle(unlessIdle));
-            }
+
+            inner.wrap((connection, request) -> new Exchange(
+                            connection, request, inner.processor, inner.executor, replicator, logger)
+                    .handle(unlessIdle));
         }
     }
 
@@ -137,34 +128,33 @@ public final class SurvivorHooks {
         return response;
     }
 
-    private @Nullable RemotingCommand pull(Exchange exchange) throws Exception {
-        Position position = position(exchange);
-        long offset = exchange.number("queueOffset");
-        long flags = exchange.number("sysFlag");
+    boolean isIdle() {
+        return survivors.isIdle();
+    }
+
+    /** Corrects a pull's commit, and returns null if the pull may then be served. */
+    @Nullable
+    Correction correct(Exchange exchange, Position position, long offset, long flags) {
         // A lite topic has a queue of its own.
-        if (position == null
-                || offset < 0
-                || flags < 0
-                || !exchange.field("liteTopic").isEmpty()) {
-            return exchange.process();
+        if (!exchange.field("liteTopic").isEmpty()) {
+            return null;
         }
-        long commit = (flags & FLAG_COMMIT) == 0 ? Pull.NO_COMMIT : Math.max(0, exchange.number("commitOffset"));
+        long commit =
+                (flags & PullHook.FLAG_COMMIT) == 0 ? Pull.NO_COMMIT : Math.max(0, exchange.number("commitOffset"));
         boolean isStandalone = (flags & (FLAG_SUBSCRIPTION | FLAG_LITE_PULL)) == FLAG_SUBSCRIPTION;
         Correction correction = survivors.pull(connection(exchange), position, new Pull(offset, commit, isStandalone));
-        if (correction == null) {
-            return exchange.process();
-        }
-        if (correction.action != Correction.Action.SERVE) {
-            return redirect(exchange, position, correction);
+        if (correction == null || correction.action != Correction.Action.SERVE) {
+            return correction;
         }
         if (correction.commit != commit) {
             exchange.request.addExtField("commitOffset", Long.toString(correction.commit));
         }
-        return exchange.process();
+        return null;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // respond logs its own errors
-    private @Nullable RemotingCommand redirect(Exchange exchange, Position position, Correction correction) {
+    @Nullable
+    RemotingCommand redirect(Exchange exchange, Position position, Correction correction) {
         if (correction.commit != Pull.NO_COMMIT) {
             controller
                     .getConsumerOffsetManager()
@@ -189,7 +179,7 @@ public final class SurvivorHooks {
     }
 
     private @Nullable RemotingCommand query(Exchange exchange) throws Exception {
-        Position position = position(exchange);
+        Position position = exchange.position();
         if (position != null) {
             survivors.queried(connection(exchange), position);
         }
@@ -197,7 +187,7 @@ public final class SurvivorHooks {
     }
 
     private @Nullable RemotingCommand commit(Exchange exchange) throws Exception {
-        Position position = position(exchange);
+        Position position = exchange.position();
         long offset = exchange.number("commitOffset");
         if (position != null && offset >= 0) {
             long stored = survivors.commit(connection(exchange), position, offset, !exchange.request.isOnewayRPC());
@@ -211,7 +201,7 @@ public final class SurvivorHooks {
     private @Nullable RemotingCommand lookUp(Exchange exchange) throws Exception {
         RemotingCommand response = exchange.process();
         Object header = response != null && Exchange.succeeded(response) ? response.readCustomHeader() : null;
-        Object offset = header == null ? null : ReflectiveAccess.getIfPresent(header, "getOffset");
+        Object offset = Member.FOUND_OFFSET.call(header);
         String topic = exchange.field("topic");
         int queueId = (int) exchange.number("queueId");
         if (offset != null && exchange.request.getCode() == GET_MIN_OFFSET) {
@@ -220,16 +210,6 @@ public final class SurvivorHooks {
             survivors.lookUps(connection(exchange)).found(topic, queueId, (Long) offset);
         }
         return response;
-    }
-
-    private static @Nullable Position position(Exchange exchange) {
-        String topic = exchange.field("topic");
-        String group = exchange.field("consumerGroup");
-        long queueId = exchange.number("queueId");
-        // A broker can have millions of light message queues.
-        return topic.isEmpty() || topic.startsWith("%LMQ%") || group.isEmpty() || queueId < 0
-                ? null
-                : new Position(topic, group, (int) queueId);
     }
 
     private Connection connection(Exchange exchange) {

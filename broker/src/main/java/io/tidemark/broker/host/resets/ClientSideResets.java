@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.Collections;
@@ -48,11 +48,6 @@ final class ClientSideResets implements ConsumerResets {
     private final BrokerController controller;
     private final PluginLog logger;
 
-    /** POP uses the broker's table of resets even if pulls do not. Null in 4.9, which has neither. */
-    private final ReflectiveAccess.@Nullable Call assignForPop;
-
-    private final ReflectiveAccess.@Nullable Call eraseForPop;
-
     /** The pending resets, by row name and queue id. */
     private final Map<List<Object>, Pending> pending = new ConcurrentHashMap<>();
 
@@ -81,20 +76,14 @@ final class ClientSideResets implements ConsumerResets {
     ClientSideResets(BrokerController controller, PluginLog logger) {
         this.controller = controller;
         this.logger = logger;
-        Object manager = controller.getConsumerOffsetManager();
-        this.assignForPop = ReflectiveAccess.optionalMethod(
-                manager, "assignResetOffset", String.class, String.class, int.class, long.class);
-        this.eraseForPop = ReflectiveAccess.optionalMethod(
-                manager, "queryThenEraseResetOffset", String.class, String.class, Integer.class);
     }
 
     @Override
     public void redirect(String row, Map<Integer, Long> offsets) {
         offsets.forEach((queueId, offset) -> pending.put(ConsumerResets.key(row, queueId), next(row, queueId, offset)));
-        if (assignForPop != null) {
-            offsets.forEach((queueId, offset) ->
-                    assignForPop.invoke(RowNames.topic(row), RowNames.group(row), queueId, offset));
-        }
+        // POP uses the broker's table of resets even if pulls do not.
+        offsets.forEach((queueId, offset) -> Member.ASSIGN_RESET.call(
+                controller.getConsumerOffsetManager(), RowNames.topic(row), RowNames.group(row), queueId, offset));
         notifyConsumers(row);
     }
 
@@ -149,9 +138,8 @@ final class ClientSideResets implements ConsumerResets {
     @Override
     public void cancel(String row, int queueId) {
         pending.remove(ConsumerResets.key(row, queueId));
-        if (eraseForPop != null) {
-            eraseForPop.invoke(RowNames.topic(row), RowNames.group(row), queueId);
-        }
+        Member.ERASE_RESET.call(
+                controller.getConsumerOffsetManager(), RowNames.topic(row), RowNames.group(row), queueId);
     }
 
     /** mqadmin resets a stopped group with synchronous commits, and that reset replaces the earlier one. */

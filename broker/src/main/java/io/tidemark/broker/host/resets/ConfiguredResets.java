@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.resets;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.Collections;
 import java.util.List;
@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.apache.rocketmq.broker.BrokerController;
-import org.jspecify.annotations.Nullable;
+import org.apache.rocketmq.common.BrokerConfig;
 
 /** Resets in the way that {@code useServerSideResetOffset} selects, which {@code mqadmin updateBrokerConfig} can change. */
 public final class ConfiguredResets implements ConsumerResets {
-    private final ReflectiveAccess.@Nullable Call useServerSide;
+    private final BrokerConfig config;
     private final ConsumerResets serverSide;
     private final ConsumerResets clientSide;
     /** The pending resets that were made on the server side, with their offsets. */
@@ -21,10 +21,9 @@ public final class ConfiguredResets implements ConsumerResets {
     private volatile BiConsumer<String, Map<Integer, Long>> listener = (row, offsets) -> {};
 
     public ConfiguredResets(BrokerController controller, PluginLog logger) {
-        this.useServerSide =
-                ReflectiveAccess.optionalMethod(controller.getBrokerConfig(), "isUseServerSideResetOffset");
+        this.config = controller.getBrokerConfig();
         this.clientSide = new ClientSideResets(controller, logger);
-        this.serverSide = useServerSide == null ? clientSide : new ServerSideResets(controller);
+        this.serverSide = Member.SERVER_SIDE_RESETS.exists() ? new ServerSideResets(controller) : clientSide;
     }
 
     /** Sets the listener that receives the arguments of each {@link #redirect}. */
@@ -33,7 +32,7 @@ public final class ConfiguredResets implements ConsumerResets {
     }
 
     public boolean usesServerSide() {
-        return useServerSide != null && (Boolean) useServerSide.get();
+        return Member.SERVER_SIDE_RESETS.isTrue(config);
     }
 
     @Override

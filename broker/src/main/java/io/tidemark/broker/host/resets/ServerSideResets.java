@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.resets;
 
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.List;
 import java.util.Map;
@@ -8,13 +8,11 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
-import org.jspecify.annotations.Nullable;
 
 /** Resets with {@code useServerSideResetOffset}: the broker redirects the next pull or POP of each queue. */
 final class ServerSideResets implements ConsumerResets {
     private final BrokerController controller;
     private final ConsumerOffsetManager manager;
-    private final ReflectiveAccess.@Nullable Call clearPullOffset;
 
     /** The offsets that the plug-in has assigned, by row name and queue id. */
     private final Map<List<Object>, Long> assigned = new ConcurrentHashMap<>();
@@ -22,30 +20,23 @@ final class ServerSideResets implements ConsumerResets {
     ServerSideResets(BrokerController controller) {
         this.controller = controller;
         this.manager = controller.getConsumerOffsetManager();
-        this.clearPullOffset = ReflectiveAccess.optionalMethod(manager, "clearPullOffset", String.class, String.class);
     }
 
     @Override
     public void redirect(String row, Map<Integer, Long> offsets) {
         String topic = RowNames.topic(row);
         String group = RowNames.group(row);
-        if (clearPullOffset != null
-                && ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")) {
-            clearPullOffset.invoke(group, topic);
+        if (Member.LOCAL_POP_RECORDS.isTrue(controller.getBrokerConfig())) {
+            Member.CLEAR_PULL_OFFSETS.call(manager, group, topic);
         }
-        ReflectiveAccess.Call wakePop = ReflectiveAccess.method(
-                controller.getPopMessageProcessor(),
-                "notifyLongPollingRequestIfNeed",
-                String.class,
-                String.class,
-                int.class);
+
         offsets.forEach((queueId, offset) -> {
             assigned.put(ConsumerResets.key(row, queueId), offset);
             manager.assignResetOffset(topic, group, queueId, offset);
             controller.getPopInflightMessageCounter().clearInFlightMessageNum(topic, group, queueId);
             // A long poll on an idle queue would otherwise notice the reset only when it times out.
             controller.getPullRequestHoldService().notifyMessageArriving(topic, queueId, Long.MAX_VALUE);
-            wakePop.invoke(topic, group, queueId);
+            Member.WAKE_POP.call(controller.getPopMessageProcessor(), topic, group, queueId);
         });
     }
 

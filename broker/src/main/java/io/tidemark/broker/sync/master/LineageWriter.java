@@ -6,7 +6,6 @@ import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.Version;
-import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.wire.Claim;
 import java.util.ArrayList;
@@ -113,7 +112,7 @@ final class LineageWriter {
                         stamps,
                         Math.max(inheritedDeletion, store.record.topicDeletedPosition()),
                         store.broker.catalog().popModes(),
-                        store.mode != Mode.OBSERVE)
+                        store.broker.endsLongPolls())
                 .format();
     }
 

@@ -44,4 +44,9 @@ public interface Broker {
 
     /** Whether POP keeps its records of unacknowledged messages outside the log, or has done so since the start. */
     boolean hasLocalPopRecords();
+
+    /** Whether the broker ends its long polls when it is deposed. */
+    default boolean endsLongPolls() {
+        return false;
+    }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.openmessaging.storage.dledger.DLedgerServer;
 import io.openmessaging.storage.dledger.entry.DLedgerEntry;
 import io.openmessaging.storage.dledger.store.file.DLedgerMmapFileStore;
-import io.tidemark.broker.host.release.ReflectiveAccess;
+import io.tidemark.broker.host.release.Member;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -23,6 +23,7 @@ import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.junit.jupiter.api.Assertions;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** RocketMQ's real DLedger store, loaded but never started. The test takes the part of its leader and its dispatcher. */
 @SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger
@@ -50,7 +51,7 @@ final class DledgerMember {
         broker.setAutoDeleteUnusedStats(false);
         store = new DefaultMessageStore(config, null, null, broker, new ConcurrentHashMap<>());
         assertThat(store.load()).isTrue();
-        DLedgerServer server = (DLedgerServer) ReflectiveAccess.get(store.getCommitLog(), "getdLedgerServer");
+        DLedgerServer server = (DLedgerServer) Member.DLEDGER_SERVER.get(store.getCommitLog());
         server.getMemberState().changeToLeader(server.getMemberState().currTerm());
         ledger = (DLedgerMmapFileStore) server.getdLedgerStore();
         log = new DledgerStore(store, Assertions::fail);
@@ -84,7 +85,7 @@ final class DledgerMember {
             store.doDispatch(store.getCommitLog().checkMessageAndReturnSize(bytes.getByteBuffer(), false, false));
             bytes.release();
         }
-        ReflectiveAccess.method(ledger, "persistCheckPoint").invoke();
+        ReflectionSupport.invokeMethod(DLedgerMmapFileStore.class.getDeclaredMethod("persistCheckPoint"), ledger);
         return bodies;
     }
 

@@ -46,7 +46,12 @@ class RocketMqDelayLevelsTest {
     }
 
     private final Service service = new Service();
-    private final RocketMqDelayLevels levels = new RocketMqDelayLevels(service);
+    private final RocketMqDelayLevels levels = new RocketMqDelayLevels(
+            service.started,
+            service.offsetTable,
+            service.delayLevelTable.keySet(),
+            () -> service.deliverExecutorService,
+            (level, offset) -> service.new DeliverDelayedMessageTimerTask(level, offset));
 
     private void start(long delayMillis) {
         service.delayLevelTable.keySet().forEach(level -> service.schedule(level, delayMillis));

@@ -24,7 +24,8 @@ class RocketMqVersionTest {
     @ParameterizedTest
     @CsvSource({"V4_9_7, false", "V5_1_4, false", "V5_2_0, true", "V5_5_1, true", "V5_10_0, true"})
     void releasesSince520CutDledgerQueues(String version, boolean cuts) {
-        assertThat(new RocketMqVersion(version).cutsDledgerQueues()).isEqualTo(cuts);
+        assertThat(new RocketMqVersion(version).isAtLeast(Mechanism.QUEUE_REPAIR.since))
+                .isEqualTo(cuts);
     }
 
     @ParameterizedTest

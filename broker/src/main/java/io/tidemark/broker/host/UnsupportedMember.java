@@ -1,0 +1,81 @@
+package io.tidemark.broker.host;
+
+import io.tidemark.broker.host.release.Mechanisms;
+import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.replicas.NoReplication;
+import io.tidemark.broker.member.Coverage;
+import io.tidemark.broker.member.KnownPeers;
+import io.tidemark.broker.member.MemberReporter;
+import io.tidemark.broker.member.Neighbours;
+import io.tidemark.broker.settings.PluginSettings;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.wire.ClusterGuard;
+import io.tidemark.broker.wire.Forecast;
+import io.tidemark.broker.wire.MemberReport;
+import io.tidemark.broker.wire.TidemarkConnection;
+import io.tidemark.broker.wire.Uncovered;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.rocketmq.broker.BrokerController;
+
+/** A broker whose RocketMQ lacks something essential. The plug-in changes nothing in it, and only sends reports that say why. */
+final class UnsupportedMember implements Coverage {
+    private UnsupportedMember() {}
+
+    static void report(
+            BrokerController controller,
+            PluginSettings settings,
+            MemberReport.Identity identity,
+            Mechanisms mechanisms,
+            PluginLog logger)
+            throws IOException {
+        String name = BrokerName.inTidemark(controller.getBrokerConfig().getBrokerName());
+        Path store = Paths.get(controller.getMessageStoreConfig().getStorePathRootDir());
+        ClusterGuard guard = new ClusterGuard(
+                settings, name, controller.getBrokerAddr()::equals, store.resolve("tidemark.cluster"), logger::warn);
+        guard.start();
+        AtomicBoolean running = (AtomicBoolean) Member.RUNNING.call(controller.getPullRequestHoldService());
+        new MemberReporter(
+                        controller::getBrokerAddr,
+                        identity,
+                        () -> mechanisms.amend(forecast(controller)),
+                        new UnsupportedMember(),
+                        new NoReplication(),
+                        new KnownPeers(store.resolve("tidemark.peers"), logger::warn),
+                        new Neighbours(Collections::emptyList, store.resolve("tidemark.retired"), logger::warn),
+                        new TidemarkConnection(settings, name, guard),
+                        logger)
+                .start(() -> running == null || running.get(), () -> Member.SHUT_DOWN.isTrue(controller));
+    }
+
+    /** A slave reports no role, because the nodes would take one without a known connection for disconnected. */
+    private static Forecast forecast(BrokerController controller) {
+        Role role = controller.getBrokerConfig().getBrokerId() == 0 ? Role.master(0) : Role.STARTING;
+        long none = Forecast.NO_FIGURE;
+        return new Forecast(
+                Forecast.Outcome.UNKNOWN,
+                "",
+                "",
+                "",
+                role.label(),
+                0,
+                none,
+                none,
+                none,
+                Collections.emptyList(),
+                Collections.emptyMap());
+    }
+
+    @Override
+    public void sample(long nowMillis) {}
+
+    @Override
+    public List<Uncovered> uncovered(boolean servesConsumers) {
+        return Collections.emptyList();
+    }
+}

@@ -1,0 +1,99 @@
+package io.tidemark.broker.host.release;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A class of RocketMQ that has {@link Member members}, under each name that it has in some release or mode. */
+enum Owner {
+    BROKER("broker.BrokerController"),
+    BROKER_CONFIG("common.BrokerConfig"),
+    STORE_CONFIG("store.config.MessageStoreConfig"),
+    CONFIGURATION("common.Configuration", "remoting.Configuration"),
+    LOGGER("logging.InternalLogger", "logging.org.slf4j.Logger"),
+    SERVER("remoting.netty.NettyRemotingAbstract"),
+    PORT("remoting.RemotingServer"),
+    PAIR("common.Pair", "remoting.common.Pair"),
+    STORE("store.DefaultMessageStore"),
+    STORE_PLUGIN("broker.plugin.AbstractPluginMessageStore", "store.plugin.AbstractPluginMessageStore"),
+    LOG("store.CommitLog"),
+    QUEUE("store.ConsumeQueue", "store.queue.BatchConsumeQueue"),
+    QUEUE_STORE(
+            "store.queue.ConsumeQueueStore",
+            "store.queue.RocksDBConsumeQueueStore",
+            "store.queue.CombineConsumeQueueStore"),
+    HA_SERVICE("store.ha.HAService", "store.ha.DefaultHAService"),
+    HA_CLIENT("store.ha.HAService$HAClient", "store.ha.DefaultHAClient", "store.ha.autoswitch.AutoSwitchHAClient"),
+    HA_CONNECTION(
+            "store.ha.HAConnection", "store.ha.DefaultHAConnection", "store.ha.autoswitch.AutoSwitchHAConnection"),
+    HA_READER(
+            "store.ha.HAConnection$ReadSocketService",
+            "store.ha.DefaultHAConnection$ReadSocketService",
+            "store.ha.autoswitch.AutoSwitchHAConnection$ReadSocketService"),
+    HA_SIGNAL("store.ha.WaitNotifyObject"),
+    EPOCH_SERVICE("store.ha.autoswitch.AutoSwitchHAService"),
+    EPOCH("common.EpochEntry", "remoting.protocol.EpochEntry"),
+    REPLICAS("broker.controller.ReplicasManager"),
+    DLEDGER_LOG("store.dledger.DLedgerCommitLog"),
+    DLEDGER_SERVER("dledger.DLedgerServer"),
+    DLEDGER_STATE("dledger.MemberState"),
+    DLEDGER_ELECTOR("dledger.DLedgerLeaderElector"),
+    DLEDGER_STORE("dledger.store.DLedgerStore"),
+    OFFSET_MANAGER("broker.offset.ConsumerOffsetManager"),
+    LIGHT_OFFSET_MANAGER("broker.offset.LmqConsumerOffsetManager"),
+    STATIC_TOPICS("broker.topic.TopicQueueMappingManager"),
+    ASSIGNMENTS("broker.processor.QueryAssignmentProcessor"),
+    CONSUME_MODES("broker.loadbalance.MessageRequestModeManager"),
+    CONSUME_MODE("protocol.body.SetMessageRequestModeRequestBody"),
+    LONG_POLLS("broker.longpolling.PullRequestHoldService"),
+    POP("broker.processor.PopMessageProcessor"),
+    ACKS("broker.processor.AckMessageProcessor"),
+    REVIVE("broker.processor.PopReviveService"),
+    BRIDGE("broker.failover.EscapeBridge"),
+    SCHEDULE("store.schedule.ScheduleMessageService", "broker.schedule.ScheduleMessageService"),
+    DELIVERY(
+            "store.schedule.ScheduleMessageService$DeliverDelayedMessageTimerTask",
+            "broker.schedule.ScheduleMessageService$DeliverDelayedMessageTimerTask"),
+    TIMER_STORE("store.timer.TimerMessageStore"),
+    CONSUMERS("broker.client.ConsumerManager"),
+    CONNECTED_GROUP("broker.client.ConsumerGroupInfo"),
+    GROUPS("broker.subscription.SubscriptionGroupManager"),
+    GROUP("common.subscription.SubscriptionGroupConfig", "remoting.protocol.subscription.SubscriptionGroupConfig"),
+    LOCKS("broker.client.rebalance.RebalanceLockManager"),
+    LOCK("broker.client.rebalance.RebalanceLockManager$LockEntry"),
+    OUTER_API("broker.out.BrokerOuterAPI"),
+    CLUSTER("protocol.body.ClusterInfo"),
+    HEARTBEAT("protocol.heartbeat.HeartbeatData"),
+    CONSUMER("protocol.heartbeat.ConsumerData"),
+    SUBSCRIPTION("protocol.heartbeat.SubscriptionData"),
+    PULL_RESPONSE("protocol.header.PullMessageResponseHeader"),
+    LOOK_UP_RESPONSE(
+            "protocol.header.GetMinOffsetResponseHeader",
+            "protocol.header.GetMaxOffsetResponseHeader",
+            "protocol.header.SearchOffsetResponseHeader");
+
+    private final String names;
+
+    Owner(String... names) {
+        this.names = String.join(" ", names);
+    }
+
+    /** Returns those of the classes that the running release has. The protocol's classes moved in RocketMQ 5.1. */
+    List<Class<?>> classes() {
+        return Stream.of(names.split(" ", -1))
+                .flatMap(name -> name.startsWith("protocol.")
+                        ? Stream.of("common." + name, "remoting." + name)
+                        : Stream.of(name))
+                .map(name ->
+                        (name.startsWith("dledger.") ? "io.openmessaging.storage." : "org.apache.rocketmq.") + name)
+                .map(Declarations::load)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toList());
+    }
+
+    @Override
+    public String toString() {
+        return names.substring(names.lastIndexOf('.') + 1);
+    }
+}
