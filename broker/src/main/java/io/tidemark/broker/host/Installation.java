@@ -147,7 +147,7 @@ public final class Installation {
                 ? new DledgerQueues(controller, settings.observes(), logger)
                 : null;
         ConfiguredResets resets = new ConfiguredResets(controller, logger);
-        StockOffsetTable table = new StockOffsetTable(controller, resets);
+        StockOffsetTable table = new StockOffsetTable(controller, resets, mode);
         RocketMqBroker broker =
                 new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis());
         if (dledger != null) {
@@ -195,6 +195,7 @@ public final class Installation {
                         controller,
                         replicator,
                         new RocketMqSurvivorHost(controller, broker.log(), queues, replicator::followsEndedPolls),
+                        table,
                         saved,
                         logger)
                 : null;

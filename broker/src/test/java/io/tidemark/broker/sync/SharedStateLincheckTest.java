@@ -195,7 +195,7 @@ class SharedStateLincheckTest {
 
     /** A commit goes to the broker's table without the lock of the served offsets. */
     public static final class ServedOperations extends Operations {
-        private final ServedOffsets served = new ServedOffsets(context.store, context.control);
+        private final ServedOffsets served = new ServedOffsets(context.store);
 
         public ServedOperations() {
             broker.commit(ROW, 0, 100);

@@ -3,7 +3,10 @@ package io.tidemark.broker.host.offsets;
 import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.lineage.TableMark;
 import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.report.Invariant;
 import io.tidemark.broker.sync.table.RowNames;
 import java.nio.file.Path;
 import java.nio.file.Paths;
@@ -19,7 +22,10 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.jspecify.annotations.Nullable;
 
-/** The table of the broker's stock {@code ConsumerOffsetManager}. Changes go through its methods, so that RocksDB follows. */
+/**
+ * The table of the broker's stock {@code ConsumerOffsetManager}, and the only place in which the plug-in changes it. Changes go through the
+ * manager's methods, so that RocksDB follows.
+ */
 public final class StockOffsetTable implements BrokerOffsets {
     private static final String COMMITTER = "tidemark";
 
@@ -27,6 +33,7 @@ public final class StockOffsetTable implements BrokerOffsets {
     private final ObservedTable table;
 
     private final ConsumerResets resets;
+    private final Mode mode;
 
     /** Whether the manager saves each commit instead of the whole table. */
     private final boolean savesOnlyCommits;
@@ -43,7 +50,8 @@ public final class StockOffsetTable implements BrokerOffsets {
     }
 
     /** Must be called after the broker has loaded its offsets, and before it starts. */
-    public StockOffsetTable(BrokerController controller, ConsumerResets resets) {
+    public StockOffsetTable(BrokerController controller, ConsumerResets resets, Mode mode) {
+        this.mode = mode;
         this.manager = controller.getConsumerOffsetManager();
         this.table = new ObservedTable(manager, manager.getOffsetTable());
         Member.SET_TABLE.call(manager, table);
@@ -87,11 +95,13 @@ public final class StockOffsetTable implements BrokerOffsets {
 
     @Override
     public void commit(String row, int queueId, long offset) {
+        checkChange(row);
         manager.commitOffset(COMMITTER, RowNames.group(row), RowNames.topic(row), queueId, offset);
     }
 
     @Override
     public boolean replace(String row, @Nullable Map<Integer, Long> expected, Map<Integer, Long> next) {
+        checkChange(row);
         ConcurrentMap<Integer, Long> fields = new ConcurrentHashMap<>(next);
         if (!fields.equals(table.compute(row, (name, now) -> Objects.equals(now, expected) ? fields : now))) {
             return false;
@@ -115,6 +125,7 @@ public final class StockOffsetTable implements BrokerOffsets {
 
     @Override
     public void remove(String row) {
+        checkChange(row);
         Map<Integer, Long> removed = table.remove(row);
         if (removed != null) {
             removed.keySet().forEach(queueId -> cancelReset(row, queueId));
@@ -124,6 +135,7 @@ public final class StockOffsetTable implements BrokerOffsets {
 
     @Override
     public void reset(String row, Map<Integer, Long> offsets) {
+        checkChange(row);
         Map<Integer, Long> live = table.get(row);
         Map<Integer, Long> before = live == null ? Collections.emptyMap() : new HashMap<>(live);
         resetListener.reset(row, before, offsets, () -> {
@@ -165,5 +177,9 @@ public final class StockOffsetTable implements BrokerOffsets {
             beforeWrite.run();
         }
         manager.persist();
+    }
+
+    private void checkChange(String row) {
+        Invariant.check(mode != Mode.OBSERVE || row.equals(TableMark.ROW), "an observer changes no offset");
     }
 }

@@ -125,7 +125,7 @@ public final class RequestHooks {
         }
         AdminSession.of(exchange.connection.channel()).markAsConsumer();
         Exchange.Handler serve = same -> {
-            resets.beforeQuery(row, exchange.queueId());
+            resets.beforeQuery(offsets, row, exchange.queueId());
             sentResets.queried(row, exchange.queueId());
             Long offset = replicator.offsetToServe(row, exchange.queueId());
             return offset == null ? exchange.process() : OffsetResponses.offset(offset, null);

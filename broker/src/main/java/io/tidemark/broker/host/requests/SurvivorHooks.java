@@ -13,6 +13,7 @@ import io.tidemark.broker.survivor.Pull;
 import io.tidemark.broker.survivor.SavedMessages;
 import io.tidemark.broker.survivor.Survivors;
 import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.RowNames;
 import java.net.InetSocketAddress;
@@ -53,6 +54,7 @@ public final class SurvivorHooks {
     private final BrokerController controller;
     private final Replicator replicator;
     private final RocketMqSurvivorHost host;
+    private final BrokerOffsets offsets;
     private final SavedMessages saved;
     private final Survivors survivors;
     private final PluginLog logger;
@@ -61,8 +63,10 @@ public final class SurvivorHooks {
             BrokerController controller,
             Replicator replicator,
             RocketMqSurvivorHost host,
+            BrokerOffsets offsets,
             SavedMessages saved,
             PluginLog logger) {
+        this.offsets = offsets;
         this.controller = controller;
         this.replicator = replicator;
         this.host = host;
@@ -156,9 +160,7 @@ public final class SurvivorHooks {
     @Nullable
     RemotingCommand redirect(Exchange exchange, Position position, Correction correction) {
         if (correction.commit != Pull.NO_COMMIT) {
-            controller
-                    .getConsumerOffsetManager()
-                    .commitOffset("tidemark", position.group, position.topic, position.queueId, correction.commit);
+            offsets.commit(RowNames.of(position.topic, position.group), position.queueId, correction.commit);
         }
         boolean waits = correction.action == Correction.Action.WAIT;
         int code = waits

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.Collections;
@@ -152,12 +153,10 @@ final class ClientSideResets implements ConsumerResets {
     }
 
     @Override
-    public void beforeQuery(String row, int queueId) {
+    public void beforeQuery(BrokerOffsets table, String row, int queueId) {
         unqueried.remove(ConsumerResets.key(row, queueId));
         pending.computeIfPresent(ConsumerResets.key(row, queueId), (position, reset) -> {
-            controller
-                    .getConsumerOffsetManager()
-                    .commitOffset("tidemark", RowNames.group(row), RowNames.topic(row), queueId, reset.offset);
+            table.commit(row, queueId, reset.offset);
             return null;
         });
     }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.host.resets;
 
 import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.Collections;
 import java.util.List;
@@ -72,8 +73,8 @@ public final class ConfiguredResets implements ConsumerResets {
     }
 
     @Override
-    public void beforeQuery(String row, int queueId) {
-        clientSide.beforeQuery(row, queueId);
+    public void beforeQuery(BrokerOffsets table, String row, int queueId) {
+        clientSide.beforeQuery(table, row, queueId);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.resets;
 
+import io.tidemark.broker.sync.port.BrokerOffsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ public interface ConsumerResets {
     void cancel(String row, int queueId);
 
     /** Called before the broker responds to a consumer's query for an offset. */
-    default void beforeQuery(String row, int queueId) {}
+    default void beforeQuery(BrokerOffsets table, String row, int queueId) {}
 
     /** Called after the broker has stored a synchronous commit. */
     default void afterSynchronousCommit(String row, int queueId) {}

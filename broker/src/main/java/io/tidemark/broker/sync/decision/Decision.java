@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.decision;
 
+import io.tidemark.broker.sync.report.Invariant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ public final class Decision {
 
     /** Decides a position. This pure function is the only one that does. */
     public static Decision of(Facts facts) {
+        Invariant.check(Facts.arePossible(facts.bits), "a position's facts do not contradict each other");
         Rule rule = Rule.first(facts.bits);
         return new Decision(
                 facts, rule, facts.has(Fact.HELD) ? rule.difference : Rule.first(facts.bits & ~VETOES).difference);

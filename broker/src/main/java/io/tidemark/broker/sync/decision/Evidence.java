@@ -129,6 +129,7 @@ public final class Evidence {
         facts = Facts.NONE
                 .with(Fact.UNCLAIMED, log == Log.UNCLAIMED)
                 .with(Fact.SAME_LOG, log == Log.SAME)
+                .with(Fact.OTHER_LOG, log == Log.OTHER)
                 .with(Fact.USABLE, trusted && !lacksPopRecords)
                 .with(Fact.MERGED, merged)
                 .with(Fact.ANCESTOR, table == Table.OLDER)

@@ -5,6 +5,7 @@ public enum Fact {
     // The log.
     UNCLAIMED,
     SAME_LOG,
+    OTHER_LOG,
 
     // The table.
     USABLE,
@@ -35,7 +36,8 @@ public enum Fact {
     UNSEEN,
     SERVED,
     RETRY,
-    OVERFLOWED;
+    OVERFLOWED,
+    RELEASED;
 
     @SuppressWarnings("EnumOrdinal") // The bits are never stored.
     final int bit = 1 << ordinal();

@@ -5,7 +5,25 @@ import org.jspecify.annotations.Nullable;
 
 /** The input of a {@link Decision}. Immutable. */
 public final class Facts {
-    static final Facts NONE = new Facts(0, null);
+    public static final Facts NONE = new Facts(0, null);
+
+    /** Pairs of facts that never hold together. */
+    static final Fact[][] EXCLUDES = {
+        {Fact.OTHER_LOG, Fact.SAME_LOG},
+        {Fact.OTHER_LOG, Fact.UNCLAIMED},
+        {Fact.OTHER_LOG, Fact.ACCEPTED},
+        {Fact.OTHER_LOG, Fact.RELEASED},
+        {Fact.OBSERVER, Fact.ACCEPTED}
+    };
+    /** Pairs of a fact and one without which it never holds. */
+    static final Fact[][] IMPLIES = {
+        {Fact.SAW_CHANGE, Fact.SAME_LOG},
+        {Fact.SAW_RESET, Fact.SAW_CHANGE},
+        {Fact.MISSING, Fact.HIGHER},
+        {Fact.RELEASED, Fact.HIGHER},
+        {Fact.ANCESTOR, Fact.USABLE},
+        {Fact.BLANK, Fact.USABLE}
+    };
 
     final int bits;
 
@@ -17,6 +35,21 @@ public final class Facts {
         this.offset = offset;
     }
 
+    /** Whether facts can hold together. The rules keep the promises only for those. */
+    static boolean arePossible(int bits) {
+        for (Fact[] pair : EXCLUDES) {
+            if ((bits & pair[0].bit) != 0 && (bits & pair[1].bit) != 0) {
+                return false;
+            }
+        }
+        for (Fact[] pair : IMPLIES) {
+            if ((bits & pair[0].bit) != 0 && (bits & pair[1].bit) == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     public boolean has(Fact fact) {
         return (bits & fact.bit) != 0;
     }
@@ -26,7 +59,7 @@ public final class Facts {
     }
 
     /** Compares two offsets, of which a missing one is null. */
-    Facts withOffsets(@Nullable Long own, @Nullable Long stored) {
+    public Facts withOffsets(@Nullable Long own, @Nullable Long stored) {
         return new Facts(bits, stored)
                 .with(Fact.EQUAL, Objects.equals(own, stored))
                 .with(Fact.MISSING, own == null)

@@ -13,6 +13,7 @@ import static io.tidemark.broker.sync.decision.Fact.MISSING;
 import static io.tidemark.broker.sync.decision.Fact.MOVED;
 import static io.tidemark.broker.sync.decision.Fact.OBSERVER;
 import static io.tidemark.broker.sync.decision.Fact.OVERFLOWED;
+import static io.tidemark.broker.sync.decision.Fact.RELEASED;
 import static io.tidemark.broker.sync.decision.Fact.RESETS_INCLUDED;
 import static io.tidemark.broker.sync.decision.Fact.RETRY;
 import static io.tidemark.broker.sync.decision.Fact.SAME_LOG;
@@ -52,6 +53,7 @@ public enum Rule {
     OBSERVED(Difference.DOUBT, all(OBSERVER)),
 
     // Tidemark's offset is higher.
+    RELEASED_RESET(Difference.BEHIND, all(RELEASED)),
     IMPORT(Difference.BEHIND, all(MISSING, UNCLAIMED), MERGED),
     WITNESSED_PROGRESS(Difference.BEHIND, all(HIGHER, SAW_CHANGE)),
     PROGRESS(Difference.BEHIND, all(HIGHER, SAME_LOG, USABLE, RESETS_INCLUDED)),

@@ -6,11 +6,11 @@ import io.tidemark.broker.sync.decision.Descent;
 import io.tidemark.broker.sync.decision.Difference;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.Fact;
+import io.tidemark.broker.sync.decision.Facts;
 import io.tidemark.broker.sync.decision.Rule;
 import io.tidemark.broker.sync.forecast.Repeats;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.Version;
-import io.tidemark.broker.sync.report.Invariant;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
@@ -165,7 +165,11 @@ final class Merge {
     }
 
     private void replaceRow(String name, @Nullable Row row, boolean accepts) {
-        if (accepts) {
+        if (Decision.of(evidence.facts
+                        .with(Fact.HELD, true)
+                        .with(Fact.UNSEEN, true)
+                        .with(Fact.ACCEPTED, accepts))
+                .isTaken()) {
             Map<Integer, Long> positions = Rows.positions(row);
             positions.replaceAll((queueId, offset) -> target(name, queueId, offset, true, null));
             served.removeRow(name);
@@ -249,8 +253,7 @@ final class Merge {
                 .with(Fact.UNSEEN, isUnseen));
         Long taken = decision.isTaken() ? decision.offset() : releasedReset(name, queueId, own, offset);
         if (taken != null) {
-            Invariant.check(
-                    evidence.log != Evidence.Log.OTHER || !decision.isTaken(), "no offset is taken from another log");
+
             served.take(name, queueId, taken);
         }
         boolean isBehind = decision.difference == Difference.BEHIND;
@@ -286,12 +289,17 @@ final class Merge {
         return own != null && own < offset ? Math.max(own, proven) : proven;
     }
 
-    /** Returns a reset that the {@link Preload} has decided for, if consumers have since moved on further than the log proves. */
+    /** Decides a position's second offer: a reset that the {@link Preload} has proven, and that a master has since released. */
     private @Nullable Long releasedReset(String name, int queueId, @Nullable Long own, long offset) {
         Long reset = origin.heldAhead.getOrDefault(name, Collections.emptyMap()).get(queueId);
-        return reset != null && !isMoved(name, queueId) && reset <= offset && (own == null || own < reset)
-                ? reset
-                : null;
+        return reset == null
+                ? null
+                : Decision.of(Facts.NONE
+                                .withOffsets(own, reset)
+                                .with(Fact.RELEASED, reset <= offset && (own == null || own < reset))
+                                .with(Fact.MOVED, isMoved(name, queueId))
+                                .with(Fact.OBSERVER, evidence.facts.has(Fact.OBSERVER)))
+                        .offset();
     }
 
     private void account(String name, Decision decision, boolean byOthers) {

@@ -4,7 +4,6 @@ import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Mode;
-import io.tidemark.broker.sync.report.Invariant;
 import java.util.function.Consumer;
 
 /** The ways in which the plug-in changes what its broker does. An observer has none of them. Thread-safe. */
@@ -16,8 +15,6 @@ public interface Control {
 
     /** Whether consumers get Tidemark's offsets and resets, and may have to wait for them. */
     boolean changesOffsets();
-
-    void commit(String row, int queueId, long offset);
 
     /** Removes a row that a master has deleted. */
     default void remove(String row) {}
@@ -52,11 +49,6 @@ public interface Control {
         }
 
         @Override
-        public void commit(String row, int queueId, long offset) {
-            Invariant.check(false, "an observer changes no offset");
-        }
-
-        @Override
         public boolean isFlushed(long position) {
             return log.end() >= position;
         }
@@ -75,11 +67,6 @@ public interface Control {
         @Override
         public boolean changesOffsets() {
             return true;
-        }
-
-        @Override
-        public void commit(String row, int queueId, long offset) {
-            offsets.commit(row, queueId, offset);
         }
 
         @Override

@@ -20,7 +20,7 @@ public final class ServedOffsets {
     private static final String RETRY_PREFIX = "%RETRY%";
 
     private final OwnStore store;
-    private final Control control;
+
     /** By group, row name and queue id. */
     private final Map<String, Map<String, Map<Integer, Substitute>>> groups = new HashMap<>();
 
@@ -39,9 +39,8 @@ public final class ServedOffsets {
         }
     }
 
-    public ServedOffsets(OwnStore store, Control control) {
+    public ServedOffsets(OwnStore store) {
         this.store = store;
-        this.control = control;
     }
 
     /**
@@ -83,7 +82,7 @@ public final class ServedOffsets {
     public void take(String row, int queueId, long offset) {
         remove(row, queueId);
         avoided.add(Repeats.between(store.log, row, queueId, store.ownOffset(row, queueId), offset));
-        control.commit(row, queueId, offset);
+        store.offsets.commit(row, queueId, offset);
         lower(row, queueId, offset, Long.MAX_VALUE);
     }
 

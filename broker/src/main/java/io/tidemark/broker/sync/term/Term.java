@@ -24,7 +24,7 @@ public abstract class Term {
         this.context = context;
         this.status = status;
         this.tidemark = context.connect();
-        this.served = new ServedOffsets(context.store, context.control);
+        this.served = new ServedOffsets(context.store);
     }
 
     /** Does the next piece of work, which may wait for Tidemark. Returns how long to pause afterwards, in milliseconds. */

@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,15 +56,75 @@ class DecisionTest {
         assertThat(Files.readString(PAGE)).contains("\n| `" + fact + "` | ");
     }
 
-    /** The 67 million inputs take about a second, because the loop allocates nothing. */
     @Test
-    void everyInputMeetsTheRuleThatThePageGives() throws IOException {
+    void thePageStatesWhichFactsCannotHoldTogether() throws IOException {
+        List<String> page = Files.readAllLines(PAGE);
+        for (Fact[] pair : Facts.EXCLUDES) {
+            assertThat(page).anyMatch(line -> line.matches("- `%s` excludes .*`%s`.*".formatted(pair[0], pair[1])));
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> Decision.of(new Facts(withImplied(Rule.all(pair)), OFFSET)));
+        }
+        for (Fact[] pair : Facts.IMPLIES) {
+            assertThat(page).anyMatch(line -> line.matches("- .*`%s`.* needs? `%s`.".formatted(pair[0], pair[1])));
+            assertThatIllegalStateException().isThrownBy(() -> Decision.of(new Facts(pair[0].bit, OFFSET)));
+        }
+    }
+
+    private static int withImplied(int facts) {
+        int more = facts;
+        for (Fact[] pair : Facts.IMPLIES) {
+            more |= has(facts, pair[0]) ? pair[1].bit : 0;
+        }
+        return more == facts ? facts : withImplied(more);
+    }
+
+    private static boolean has(int facts, Fact fact) {
+        return (facts & fact.bit) != 0;
+    }
+
+    /** Returns the promise that a broker breaks if it takes an offset with these facts, or "". */
+    private static String brokenByTaking(int facts) {
+        if (has(facts, Fact.OTHER_LOG)) {
+            return "no offset is taken from another log";
+        }
+        if (has(facts, Fact.OBSERVER)) {
+            return "an observer changes no offset";
+        }
+        if (has(facts, Fact.HELD)) {
+            return has(facts, Fact.ACCEPTED) ? "" : "a reset moves only the broker that it is meant for";
+        }
+        if (has(facts, Fact.MOVED)) {
+            return "only a reset overrules a change at this master";
+        }
+        boolean isImport = has(facts, Fact.UNCLAIMED) && has(facts, Fact.MISSING);
+        if (has(facts, Fact.UNPROVEN) || !(has(facts, Fact.SAME_LOG) || isImport || has(facts, Fact.RELEASED))) {
+            return "no proof, no change";
+        }
+        if (!has(facts, Fact.HIGHER) && has(facts, Fact.SAME_STAMP)) {
+            return "only a reset moves an offset back";
+        }
+        return has(facts, Fact.USABLE) || has(facts, Fact.SAW_CHANGE) || isImport || has(facts, Fact.RELEASED)
+                ? ""
+                : "an operator's file yields only to what happens after it";
+    }
+
+    /** The 134 million inputs take a few seconds, because the loop allocates nothing. */
+    @Test
+    void everyPossibleInputKeepsThePromisesAndMeetsTheRuleThatThePageGives() throws IOException {
         Line[] lines = documented().toArray(Line[]::new);
         Rule[] rules = Stream.of(lines).map(line -> Rule.valueOf(line.rule)).toArray(Rule[]::new);
         for (int facts = 0; facts < 1 << Fact.values().length; facts++) {
+            if (!Facts.arePossible(facts)) {
+                continue;
+            }
             int first = 0;
             while (!lines[first].appliesTo(facts)) {
                 first++;
+            }
+            if (rules[first].difference.isLater() && !brokenByTaking(facts).isEmpty()) {
+                assertThat(brokenByTaking(facts))
+                        .as("%s with facts %s", rules[first], Integer.toBinaryString(facts))
+                        .isEmpty();
             }
             if (Rule.first(facts) != rules[first]) {
                 assertThat(Rule.first(facts))
@@ -77,7 +138,7 @@ class DecisionTest {
     void eachRuleHasTheResultThatThePageGives() throws IOException {
         for (Line line : documented()) {
             Decision decision = IntStream.of(0, Fact.ACCEPTED.bit, Rule.all(Fact.ACCEPTED, Fact.UNPROVEN))
-                    .mapToObj(others -> Decision.of(new Facts(line.required | others, OFFSET)))
+                    .mapToObj(others -> Decision.of(new Facts(withImplied(line.required | others), OFFSET)))
                     .filter(reached -> reached.rule.name().equals(line.rule))
                     .findFirst()
                     .orElseThrow();

@@ -110,7 +110,7 @@ class MergeRulesTest extends RulesFixture {
                 new StoredOffsets(tidemark.connect(), evidence.claim, 0),
                 evidence,
                 origin,
-                new ServedOffsets(context.store, context.control));
+                new ServedOffsets(context.store));
 
         assertThat(describe(merge, merge.run())).isEqualTo(result);
     }

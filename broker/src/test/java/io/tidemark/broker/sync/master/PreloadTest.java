@@ -47,8 +47,7 @@ class PreloadTest extends RulesFixture {
         StoredState state = new StoredState(
                 evidence.claim, 1, stored == null ? Map.of() : Map.of(ROW, row(ROW, stored, how.equals("held"))));
 
-        assertThat(new Preload(context.store, origin, new ServedOffsets(context.store, context.control), evidence)
-                        .run(state))
+        assertThat(new Preload(context.store, origin, new ServedOffsets(context.store), evidence).run(state))
                 .isEqualTo(taken);
 
         assertThat(broker.offset(ROW, 0)).isEqualTo(offset);
