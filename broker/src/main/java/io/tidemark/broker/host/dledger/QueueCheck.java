@@ -36,6 +36,7 @@ final class QueueCheck {
     /** Checks each queue's last entry, which any earlier gap has shifted, and returns how many recent messages are missing. */
     long checkStore() {
         if (log.store.getMessageStoreConfig().isRecheckReputOffsetFromCq()
+                && Member.INDEXED_END.isOf(log.store.getQueueStore())
                 && (Long) Member.INDEXED_END.get(log.store.getQueueStore()) <= 0) {
             return 0; // RocketMQ is about to build the queues.
         }

@@ -19,10 +19,7 @@ enum Owner {
     STORE_PLUGIN("broker.plugin.AbstractPluginMessageStore", "store.plugin.AbstractPluginMessageStore"),
     LOG("store.CommitLog"),
     QUEUE("store.ConsumeQueue", "store.queue.BatchConsumeQueue"),
-    QUEUE_STORE(
-            "store.queue.ConsumeQueueStore",
-            "store.queue.RocksDBConsumeQueueStore",
-            "store.queue.CombineConsumeQueueStore"),
+    QUEUE_STORE("store.queue.ConsumeQueueStore", "store.queue.RocksDBConsumeQueueStore"),
     HA_SERVICE("store.ha.HAService", "store.ha.DefaultHAService"),
     HA_CLIENT("store.ha.HAService$HAClient", "store.ha.DefaultHAClient", "store.ha.autoswitch.AutoSwitchHAClient"),
     HA_CONNECTION(
