@@ -98,6 +98,14 @@
         <!-- Further clients on which MigrationTest runs the consumer plug-in. rocketmq-spring 2.3.6 brings 5.3.2. -->
         <rocketmq52.version>5.2.0</rocketmq52.version>
         <rocketmq532.version>5.3.2</rocketmq532.version>
+        <!-- The releases in docs/reference/rocketmq-releases.md. One test installs each plug-in in all of them. -->
+        <rocketmq.brokers>
+            4.9.0 4.9.1 4.9.2 4.9.3 4.9.4 4.9.5 4.9.7 5.0.0 5.1.0 5.1.1 5.1.3 5.1.4 5.2.0 5.3.0 5.3.1 5.3.2 5.3.3 5.4.0 5.5.0 5.5.1
+        </rocketmq.brokers>
+        <rocketmq.clients>
+            4.5.0 4.9.0 4.9.1 4.9.2 4.9.3 4.9.4 4.9.5 4.9.6 4.9.7 4.9.8
+            5.0.0 5.1.0 5.1.1 5.1.2 5.1.3 5.1.4 5.2.0 5.3.0 5.3.1 5.3.2 5.3.3 5.4.0 5.5.0 5.5.1
+        </rocketmq.clients>
         <!-- The npm package that one scenario installs. -->
         <rocketmq-client-nodejs.version>1.0.8</rocketmq-client-nodejs.version>
         <!-- Systems that scripts/peers benchmarks. The build does not use them. -->

@@ -29,6 +29,26 @@
             </dependencies>
         </profile>
         <profile>
+            <id>broker</id>
+            <dependencies>
+                <dependency>
+                    <groupId>org.apache.rocketmq</groupId>
+                    <artifactId>rocketmq-broker</artifactId>
+                    <version>${distribution.version}</version>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
+            <id>client</id>
+            <dependencies>
+                <dependency>
+                    <groupId>org.apache.rocketmq</groupId>
+                    <artifactId>rocketmq-client</artifactId>
+                    <version>${distribution.version}</version>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
             <id>container</id>
             <dependencies>
                 <dependency>

@@ -3,10 +3,9 @@ package io.tidemark.rocketmq;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.apache.rocketmq.client.consumer.DefaultMQPullConsumer;
-import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.common.message.MessageQueue;
 
-/** A program that checks every method of {@link ConsumerBrokers} on the RocketMQ client of its class path. */
+/** A program that checks {@link BrokerLookup} and every method of {@link ConsumerBrokers} on the RocketMQ client of its class path. */
 final class BrokerRequests {
 
     private BrokerRequests() {}
@@ -19,9 +18,9 @@ final class BrokerRequests {
         consumer.setNamesrvAddr(arguments[0]);
         consumer.start();
         try {
-            MQClientInstance instance =
-                    consumer.getDefaultMQPullConsumerImpl().getRebalanceImpl().getmQClientFactory();
-            BrokerOffsets brokers = new ConsumerBrokers(instance, topic);
+            BrokerOffsets brokers = new BrokerLookup(topic)
+                    .brokersOf(consumer.getDefaultMQPullConsumerImpl().getOffsetStore())
+                    .orElseThrow();
             MessageQueue queue = new MessageQueue(topic, RocketMqCluster.BROKER, 0);
             TwinGroups.await("the client is connected").ignoreExceptions().until(() -> brokers.end(queue) == 3);
             assertThat(brokers.start(queue)).isZero();

@@ -117,19 +117,6 @@ class MigrationTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void everyRequestToTheBrokerWorks(ClientRelease client) throws Exception {
-        String topic = "requests-" + client;
-        rocketMq.createTopic(topic, 2);
-        rocketMq.send(queue(topic), 3);
-        try (JavaProcess requests =
-                client.start(directory, BrokerRequests.class, List.of(rocketMq.nameServerAddress(), topic))) {
-            int exitCode = requests.awaitExit();
-            assertThat(exitCode).as("%s", requests.printed()).isZero();
-        }
-    }
-
     private boolean isSettled(JavaProcess application, Group group, MessageQueue queue) throws Exception {
         if (group.waits()) {
             String subject = "group=" + group.kind().storeGroup(group.topic()) + " " + queue;

@@ -58,6 +58,7 @@ public final class ProgressScenario implements Scenario {
         List<Scenario> all = new ArrayList<>(List.of(
                 new ProgressScenario(Failure.CONTROLLER, Distribution.V5_5),
                 new ProgressScenario(Failure.CONTROLLER, Distribution.V5_3),
+                new ProgressScenario(Failure.CONTROLLER, Distribution.V5_1),
                 new ProgressScenario(Failure.OUTAGE, Distribution.V5_5),
                 new ProgressScenario(Failure.LAGGING, Distribution.V5_5),
                 new ProgressScenario(Failure.RESTART, Distribution.V5_5),

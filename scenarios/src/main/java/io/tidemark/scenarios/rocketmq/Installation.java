@@ -20,20 +20,26 @@ public final class Installation {
     public static final String HOST = RocketMqServer.HOST;
 
     private final Path home;
-    private final Distribution distribution;
+    private final boolean needsTls;
     private final JavaRuntime java;
 
     /** Creates the directory, with links to the distribution's jars. */
     public Installation(Path home, Distribution distribution, JavaRuntime java) throws IOException {
+        this(home, distribution.version(), distribution.jars(), java);
+    }
+
+    /** The same for any release. */
+    public Installation(Path home, String version, List<Path> jars, JavaRuntime java) throws IOException {
         this.home = home;
-        this.distribution = distribution;
+        this.needsTls =
+                jars.stream().anyMatch(jar -> jar.getFileName().toString().startsWith("rocketmq-proxy"));
         this.java = java;
         Files.createDirectories(lib());
         Files.createDirectories(conf());
-        for (Path jar : distribution.jars()) {
+        for (Path jar : jars) {
             Files.createSymbolicLink(lib().resolve(jar.getFileName()), jar);
         }
-        if (distribution.version().startsWith("4.")) {
+        if (version.startsWith("4.") || version.startsWith("5.0.")) {
             copyResource("logback4.xml", "logback_broker.xml");
             copyResource("logback4.xml", "logback_namesrv.xml");
             copyResource("logback4.xml", "logback_tools.xml");
@@ -89,7 +95,7 @@ public final class Installation {
     public JavaProcess start(List<String> jvmOptions, String mainClass, String... arguments) {
         List<String> command = new ArrayList<>(RocketMqLauncher.commonOptions(home));
         command.add("-Drmq.logback.configurationFile=" + conf().resolve("rmq.logback.xml"));
-        if (distribution != Distribution.PROXY) {
+        if (!needsTls) {
             // A server otherwise spends seconds of each start on a self-signed certificate. Only gRPC clients use TLS.
             command.add("-Dtls.server.mode=disabled");
         }

@@ -3,6 +3,7 @@ package io.tidemark.scenarios.rocketmq;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.RocketMqJars;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ public final class NodeClient {
 
     /** Returns the version that the root pom.xml pins. */
     public static String version() {
-        return Distribution.pinned(PACKAGE + ".version");
+        return RocketMqJars.pinned(PACKAGE + ".version");
     }
 
     /**

@@ -25,6 +25,8 @@ public final class VerdictScenarios {
                 new UncoveredGroups("exceptions-controller", true),
                 new UncoveredGroups("exceptions-4.9.7", false),
                 new UncoveredSettings(),
+                new Releases(),
+                new RenamedMembers(),
                 new LiveFigure(Failure.CONTROLLER),
                 new LiveFigure(Failure.RESTART));
     }
