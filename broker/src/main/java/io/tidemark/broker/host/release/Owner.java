@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A class of RocketMQ that has {@link Member members}, under each name that it has in some release or mode. */
+/** A class of RocketMQ that has {@link Member members}, under each name that it has in some release or mode. A subclass follows its base. */
 enum Owner {
     BROKER("broker.BrokerController"),
     BROKER_CONFIG("common.BrokerConfig"),
@@ -20,7 +20,7 @@ enum Owner {
     LOG("store.CommitLog"),
     QUEUE("store.ConsumeQueue", "store.queue.BatchConsumeQueue"),
     QUEUE_STORE("store.queue.ConsumeQueueStore", "store.queue.RocksDBConsumeQueueStore"),
-    HA_SERVICE("store.ha.HAService", "store.ha.DefaultHAService"),
+    HA_SERVICE("store.ha.HAService", "store.ha.DefaultHAService", "store.ha.autoswitch.AutoSwitchHAService"),
     HA_CLIENT("store.ha.HAService$HAClient", "store.ha.DefaultHAClient", "store.ha.autoswitch.AutoSwitchHAClient"),
     HA_CONNECTION(
             "store.ha.HAConnection", "store.ha.DefaultHAConnection", "store.ha.autoswitch.AutoSwitchHAConnection"),
