@@ -105,8 +105,11 @@ final class Merge {
 
     /** Returns the versions that the merged table descends from, given its version just before the merge. */
     List<Version> ancestors(Version latest) {
-        // Such a table may lack a reset that its own version has.
-        boolean lacksOwnVersion = !report.includesStored && descent.isContested() && origin.state.mayOnlyPrecede();
+        // Such a table may lack a reset or a row that its own version has, and a missing row would count as deleted.
+        Version own = origin.state.version;
+        boolean lacksOwnVersion = origin.state.mayOnlyPrecede()
+                && (evidence.lineage.markOn(own.branch) < own.mark
+                        || (!report.includesStored && descent.isContested()));
         return lacksOwnVersion ? Collections.emptyList() : evidence.ancestors(latest, report.includesStored);
     }
 
