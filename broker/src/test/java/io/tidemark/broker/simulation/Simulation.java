@@ -215,6 +215,10 @@ final class Simulation {
             for (Position position : Position.ofGroup(group)) {
                 // The operator has read the file, and wants the offsets that it shows.
                 world.oracle.reset(file, host.store, position, Tables.get(file.own, position));
+                if (host.store.replaced && old.digest() == host.store.savedDigest) {
+                    // This only undoes an edit, as in editFile. The broker finds the file that it has saved.
+                    world.oracle.stock.waiveRepeats(host.store, position);
+                }
             }
         }
         // Restoring what a failed start has overwritten is no reset.

@@ -212,6 +212,17 @@ final class StockComparison {
         states.put(new Key(position.group(), message), new State(Need.NEEDED, 0, 0, retry));
     }
 
+    /** Leaves it open whether the group gets the messages again that a reset has asked for. */
+    void waiveRepeats(Store store, Position position) {
+        for (Message message : store.queue(position)) {
+            State before = state(position, message);
+            if (before.need == Need.NEEDED && before.reset != 0) {
+                states.put(
+                        new Key(position.group(), message), new State(Need.OPTIONAL, before.since, before.reset, null));
+            }
+        }
+    }
+
     boolean isNew(Position position, Message message) {
         return state(position, message).equals(NEW);
     }
