@@ -102,7 +102,9 @@ final class DelayOracle {
             if (at >= start.twin() && at < start.own() && (putBack || !delivered)) {
                 Exemption exemption = passed.get(queue.get(at));
                 if (putBack || exemption == null) {
-                    throw start.violation(Violation.Kind.SKIPS, "skips offset " + at);
+                    throw delivered
+                            ? start.violation(Violation.Kind.FILE_NOT_FOLLOWED, "does not repeat offset " + at)
+                            : start.violation(Violation.Kind.SKIPS, "skips offset " + at);
                 }
                 used.add(exemption);
             } else if (delivered && at >= start.own() && at < start.twin()) {

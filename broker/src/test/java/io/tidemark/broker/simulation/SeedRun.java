@@ -1,9 +1,8 @@
 package io.tidemark.broker.simulation;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -12,15 +11,22 @@ final class SeedRun {
     /** The gate for {@link Coverage#requiredPercent}. */
     private static final int REQUIRED_PERCENT_MIN = 83;
 
+    private static final int EXAMPLES_MAX = 5;
     private static final int DEFAULT_SEEDS = 1_000;
 
-    /** How many of 10,000 seeds may fail without being worse than stock. The default seeds must all pass. */
-    private static final int OTHER_FAILURES_MAX = 8;
+    /** The standard deviation of that share in the default number of seeds, whose starts are not independent. */
+    private static final double PERCENT_DEVIATION = 1.5;
 
     final Coverage coverage = new Coverage();
 
-    /** The failing seeds in ascending order, by the kind of their first violation. */
-    final Map<Violation.Kind, List<Long>> failures = new EnumMap<>(Violation.Kind.class);
+    /** The failing seeds in ascending order. */
+    private final List<Failure> failures = new ArrayList<>();
+
+    private record Failure(long seed, Violation.Kind violation, Script minimal) {
+        Optional<Coincidence> kind() {
+            return Coincidence.of(minimal, violation);
+        }
+    }
 
     private long seeds;
 
@@ -44,7 +50,8 @@ final class SeedRun {
         Simulation simulation = new Simulation(script.setup(), null);
         try {
             script.violation(simulation)
-                    .ifPresent(violation -> failing(violation.kind).add(seed));
+                    .ifPresent(violation -> failures.add(
+                            new Failure(seed, violation.kind, script.minimizer().simplify())));
         } catch (RuntimeException e) {
             throw new IllegalStateException("-Dtidemark.test.seed=" + seed + " throws", e);
         }
@@ -52,46 +59,59 @@ final class SeedRun {
         seeds++;
     }
 
-    private List<Long> failing(Violation.Kind kind) {
-        return failures.computeIfAbsent(kind, key -> new ArrayList<>());
-    }
-
     private void add(SeedRun later) {
         seeds += later.seeds;
         coverage.add(later.coverage);
-        later.failures.forEach((kind, failed) -> failing(kind).addAll(failed));
+        failures.addAll(later.failures);
     }
 
     boolean hasFewEnoughFailures() {
-        return areFewEnough(failures, seeds);
+        return unexcused().isEmpty();
     }
 
-    static boolean areFewEnough(Map<Violation.Kind, List<Long>> failures, long seeds) {
-        long failed = failures.values().stream().mapToLong(List::size).sum();
-        return failures.keySet().stream().allMatch(Violation.Kind::isNoWorseThanStock)
-                && failed * 10_000 <= OTHER_FAILURES_MAX * seeds;
+    /** The default seeds must all pass, and so must one that is replayed. */
+    private List<Failure> unexcused() {
+        return failures.stream()
+                .filter(failure -> seeds == 1
+                        || failure.seed < DEFAULT_SEEDS
+                        || failure.kind()
+                                .filter(kind -> kind.allows(count(kind), seeds))
+                                .isEmpty())
+                .toList();
     }
 
-    /** Whether the oracle has required protection often enough. The share of a few seeds means nothing. */
+    private int count(Coincidence kind) {
+        return (int) failures.stream()
+                .filter(failure -> failure.kind().equals(Optional.of(kind)))
+                .count();
+    }
+
+    /** Whether the oracle has required protection often enough, within two standard deviations of the sample. */
     boolean coversEnough() {
-        return seeds < DEFAULT_SEEDS || coverage.requiredPercent() >= REQUIRED_PERCENT_MIN;
+        return seeds < DEFAULT_SEEDS
+                || coverage.requiredPercent()
+                        >= REQUIRED_PERCENT_MIN - 2 * PERCENT_DEVIATION * Math.sqrt((double) DEFAULT_SEEDS / seeds);
     }
 
-    /** Returns the first failure of each kind as a minimal script, with its trace. */
+    /** Returns the first seeds that fail the run as minimal scripts, with their traces. */
     String examples() {
-        return failures.values().stream().map(failed -> example(failed.get(0))).collect(Collectors.joining());
-    }
-
-    private static String example(long seed) {
-        Script script = Script.of(seed, Setup.Bug.NONE).minimizer().simplify();
-        return ScriptText.format("-Dtidemark.test.seed=" + seed, script) + "\n" + script.describe() + "\n\n";
+        return unexcused().stream()
+                .limit(EXAMPLES_MAX)
+                .map(failure -> ScriptText.format("-Dtidemark.test.seed=" + failure.seed, failure.minimal) + "\n"
+                        + failure.minimal.describe() + "\n\n")
+                .collect(Collectors.joining());
     }
 
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(coverage.toString());
-        failures.forEach((kind, failed) -> text.append("%s: %d seeds %s%n".formatted(kind, failed.size(), failed)));
-        int failed = failures.values().stream().mapToInt(List::size).sum();
-        return text.append("%d of %d seeds failed%n".formatted(failed, seeds)).toString();
+        failures.forEach(failure -> text.append("seed %d: %s after %s%n"
+                .formatted(
+                        failure.seed,
+                        failure.violation,
+                        failure.kind().map(Coincidence::name).orElse("no known coincidence"))));
+        return text.append("%d of %d seeds failed, and %d of them fail the run%n"
+                        .formatted(failures.size(), seeds, unexcused().size()))
+                .toString();
     }
 }

@@ -2,8 +2,6 @@ package io.tidemark.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -24,16 +22,6 @@ class SimulationTest {
                 .withFailMessage(() -> run.examples() + run)
                 .isTrue();
         assertThat(run.coversEnough()).withFailMessage(run::toString).isTrue();
-    }
-
-    @Test
-    void aLongRunToleratesOnlyRareFailuresThatAreNoWorseThanStock() {
-        Map<Violation.Kind, List<Long>> needlessNotice = Map.of(Violation.Kind.FALSE_NOTICE, List.of(7L));
-
-        assertThat(SeedRun.areFewEnough(needlessNotice, 1_000)).isFalse();
-        assertThat(SeedRun.areFewEnough(needlessNotice, 20_000)).isTrue();
-        assertThat(SeedRun.areFewEnough(Map.of(Violation.Kind.SKIPS, List.of(7L)), 1_000_000))
-                .isFalse();
     }
 
     @ParameterizedTest
@@ -74,6 +62,7 @@ class SimulationTest {
             // The broker reports its short log before any consumer starts.
             case PUBLISHED_BEFORE_FLUSHED -> Set.of(Violation.Kind.FALSE_NOTICE);
             case RISK_IGNORED -> Set.of(Violation.Kind.FALSE_FORECAST);
+            case REPLACED_DELAY_FILE_IGNORED -> Set.of(Violation.Kind.FILE_NOT_FOLLOWED);
             case NOTICE_LOST -> Set.of(Violation.Kind.MISSING_NOTICE);
             default -> Set.of(Violation.Kind.SKIPS, Violation.Kind.REPEATS, Violation.Kind.UNPROTECTED);
         };

@@ -8,6 +8,8 @@ final class Violation extends RuntimeException {
         // Promise 1: never worse than stock.
         SKIPS,
         REPEATS,
+        /** The broker does not write a delayed message or retry a second time, although an operator's older file asks for that. */
+        FILE_NOT_FOLLOWED,
         /** A reset or delete made in Tidemark was dropped, is late, or has moved the group to another offset. */
         RESET_NOT_FOLLOWED,
         /** A reset or delete made in Tidemark was applied again, or after the group had moved on without the plug-in. */
