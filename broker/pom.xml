@@ -141,11 +141,13 @@
                                 <param>io.tidemark.broker.sync.master.Preload</param>
                                 <param>io.tidemark.broker.sync.slave.MasterCopies</param>
                                 <param>io.tidemark.broker.sync.term.Standby</param>
+                                <param>io.tidemark.broker.survivor.*</param>
                             </targetClasses>
                             <targetTests>
                                 <param>io.tidemark.broker.host.offsets.SavedOffsetsTest</param>
                                 <param>io.tidemark.broker.sync.*</param>
                                 <param>io.tidemark.broker.simulation.*</param>
+                                <param>io.tidemark.broker.survivor.*</param>
                             </targetTests>
                             <!-- These take seconds for each mutant. -->
                             <excludedTestClasses>
