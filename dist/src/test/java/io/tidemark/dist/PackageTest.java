@@ -35,6 +35,9 @@ class PackageTest {
 
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
 
+    /** The package would build its start cache in the home directory, in a process that outlives the test. */
+    private static final String CACHE_VARIABLE = "TIDEMARK_CACHE_DIR";
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     static Path directory;
 
@@ -93,7 +96,12 @@ class PackageTest {
                 directory.resolve("cluster-" + java.getFileName()),
                 List.of("127.0.0.1"),
                 (logs, temporary, jvmOptions) -> unprivileged(
-                        "env", "JAVA_HOME=" + java, "TIDEMARK_DIR=" + home, "TIDEMARK_HEAP=256m", program("server")))) {
+                        "env",
+                        "JAVA_HOME=" + java,
+                        "TIDEMARK_DIR=" + home,
+                        "TIDEMARK_HEAP=256m",
+                        CACHE_VARIABLE + "=off",
+                        program("server")))) {
             cluster.set("storePathRootDir", home.toString());
             ClusterNode node = cluster.form();
             try (TidemarkConnection connection = node.connect()) {
@@ -277,6 +285,8 @@ class PackageTest {
     }
 
     private static Process start(List<String> command) throws IOException {
-        return new ProcessBuilder(command).redirectErrorStream(true).start();
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put(CACHE_VARIABLE, "off");
+        return builder.start();
     }
 }
