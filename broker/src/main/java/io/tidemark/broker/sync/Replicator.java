@@ -435,13 +435,15 @@ public final class Replicator {
 
     /** Records the saves that have ended. Waits for the disk. Returns the next pause in milliseconds. */
     public long recordSaves() {
+        // Only saves change such a master's record, and a crash before they are recorded does no harm.
+        boolean isSettled = state() == Status.State.ATTACHED && !context.store.record.ranUnmerged();
         // A start that ends before it has a role must not pass for one without the plug-in.
         if (started
                 || (context.store.record.source() == StoreRecord.Source.RECORDED
                         && context.store.broker.files().isLocked())) {
             context.store.record.update();
         }
-        return POLL_MILLIS;
+        return isSettled ? 10 * POLL_MILLIS : POLL_MILLIS;
     }
 
     /**

@@ -39,18 +39,19 @@ public final class ReplicatorThreads implements AutoCloseable {
                 onFinished.run();
             }
         });
+        Thread store = start("tidemark-store", () -> repeat(replicator::recordSaves));
         start("tidemark-timer", () -> {
             repeat(() -> {
                 long pauseMillis = replicator.tick();
                 if (replicator.hasEndedTerm()) {
                     LockSupport.unpark(sync);
+                    LockSupport.unpark(store);
                 }
                 return pauseMillis;
             });
             LockSupport.unpark(sync);
         });
         start("tidemark-standby", () -> repeat(replicator::follow));
-        start("tidemark-store", () -> repeat(replicator::recordSaves));
     }
 
     private Thread start(String name, Runnable work) {

@@ -77,7 +77,7 @@ final class MasterForecast {
                     evidence,
                     new Witness(),
                     file.table::get,
-                    TableCopy.of(store.offsets).rows());
+                    file.table.changes().values());
         }
     }
 }
