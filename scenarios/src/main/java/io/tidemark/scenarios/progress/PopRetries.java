@@ -83,13 +83,16 @@ final class PopRetries implements Work {
     }
 
     private void send(Broker master, int count) throws IOException {
-        for (int end = sent + count; sent < end; sent++) {
-            master.admin()
-                    .send(
-                            topic,
-                            sent % Traffic.QUEUES,
-                            Map.of(),
-                            Integer.toString(sent).getBytes(US_ASCII));
+        // A stock broker of 5.1 drops the retry of a message that is stored during its POP, without any fault.
+        synchronized (consumer) {
+            for (int end = sent + count; sent < end; sent++) {
+                master.admin()
+                        .send(
+                                topic,
+                                sent % Traffic.QUEUES,
+                                Map.of(),
+                                Integer.toString(sent).getBytes(US_ASCII));
+            }
         }
     }
 }

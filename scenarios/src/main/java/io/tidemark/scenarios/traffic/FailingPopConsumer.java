@@ -22,7 +22,7 @@ import org.apache.rocketmq.remoting.protocol.header.ExtraInfoUtil;
 
 /**
  * A POP consumer that lets the first attempt of each numbered message time out, and acknowledges its retry. It runs in this process,
- * and follows the name server to each new master. Thread-safe.
+ * and follows the name server to each new master. Thread-safe; holds its monitor during each POP.
  */
 public final class FailingPopConsumer implements AutoCloseable {
     private static final long POLL_MILLIS = 100;
@@ -74,7 +74,7 @@ public final class FailingPopConsumer implements AutoCloseable {
         return lastFailure;
     }
 
-    private void poll() {
+    private synchronized void poll() {
         try {
             String master = nameServer.masterAddress(members.get(0).name());
             for (Broker member : members) {

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.verdict;
 
+import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -115,6 +116,10 @@ final class Releases implements Scenario {
         broker.admin().queryOffset("orders", "billing", 0);
         broker.admin().pull("orders", "billing", 0, 1, 1, true);
         stage.tidemark().awaitOffsets(broker, "orders", "billing", Map.of(0, 1L));
-        new VerdictWatch(stage.tidemark(), broker.name()).awaitProtected(List.of(broker));
+        // The verdict of the whole broker would first wait 10 s for slaves.
+        new VerdictWatch(stage.tidemark(), broker.name())
+                .await(
+                        broker + " is PROTECTED",
+                        verdict -> verdict.members().get(0).verdict() == Verdict.PROTECTED);
     }
 }
