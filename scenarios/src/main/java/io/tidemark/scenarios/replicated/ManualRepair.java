@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.replicated;
 
 import io.tidemark.core.protocol.verdict.Uncovered;
+import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** A crash damages a DLedger member that the plug-in does not repair, and an operator repairs it with the commands of the manual. */
+/** A DLedger member has damage that the plug-in does not repair, and an operator repairs it with the commands of the manual. */
 record ManualRepair(Distribution release, boolean usesRocksDb) implements Scenario {
     private static final String PAGE = "docs/operating/dledger.md";
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
@@ -52,11 +53,12 @@ record ManualRepair(Distribution release, boolean usesRocksDb) implements Scenar
         group.send(400);
         Broker member = group.replicas.others(group.leader()).get(0);
         if (usesRocksDb) {
-            // The recovery cuts only the queues that RocksDB has flushed.
+            // With RocksDB, the recovery's cut races with its indexing. Queues that are only deleted always stay empty.
             member.stop();
-            DLedgerGroup.start(member);
+            ClusterNode.deleteTree(member.store().resolve("consumequeue"));
+        } else {
+            group.crash(member);
         }
-        group.crash(member);
         if (side.hasPlugin() && !usesRocksDb) {
             member.set("tidemarkMode", "observe");
         }
