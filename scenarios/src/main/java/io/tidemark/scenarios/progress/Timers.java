@@ -35,6 +35,7 @@ final class Timers implements Work {
     @Override
     public void prepare(Broker member) throws IOException {
         member.admin().createTopic(topic, Traffic.QUEUES);
+        Workload.TIMER.prepare(member);
     }
 
     @Override

@@ -39,7 +39,10 @@ public enum Workload {
             case PLAIN, DELAYED -> {}
             // A first retry has level 3, which is 10 s by default.
             case RETRIED -> broker.set("messageDelayLevel", "1s 1s 2s");
-            case TIMER -> broker.set("timerWheelEnable", true);
+            case TIMER -> {
+                broker.set("timerWheelEnable", true);
+                broker.set("validateSystemTopicWhenUpdateTopic", false);
+            }
             case TRANSACTIONAL -> broker.set("transactionCheckInterval", 3_000);
             case CHECKED -> {
                 broker.set("transactionCheckInterval", 3_000);
@@ -48,6 +51,13 @@ public enum Workload {
                 broker.set("transactionOpBatchInterval", 1_000);
                 broker.set("transactionCheckMax", 1_000);
             }
+        }
+    }
+
+    /** Lets {@link #accepted} read a running broker. RocketMQ 5.1 stores timer messages without creating their topic. */
+    public void prepare(Broker broker) throws IOException {
+        if (this == TIMER && !broker.admin().hasTopic(TIMER_TOPIC)) {
+            broker.admin().createTopic(TIMER_TOPIC, 1);
         }
     }
 
