@@ -2,6 +2,7 @@ package io.tidemark.scenarios.cli;
 
 import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.cost.CostBenchmark;
+import io.tidemark.scenarios.cost.FixedRateBenchmark;
 import io.tidemark.scenarios.cost.ModerateRateBenchmark;
 import io.tidemark.scenarios.cost.ReportCostBenchmark;
 import io.tidemark.scenarios.run.Options;
@@ -29,10 +30,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description =
                 "Measures what the plug-in costs a broker: disk writes and send latency at a moderate rate in three "
-                        + "deployments, and throughput at full load and the queue report with 100,000 positions. Needs Linux.")
+                        + "deployments, and CPU time per message, throughput at full load and the queue report with 100,000 positions. Needs Linux.")
 final class CostCommand implements Callable<Integer> {
 
-    private static final String PARTS = "single, slave, controller, full-load or report";
+    private static final String PARTS = "single, slave, controller, fixed-rate, full-load or report";
 
     private final PrintWriter out;
 
@@ -54,7 +55,8 @@ final class CostCommand implements Callable<Integer> {
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "10",
-            description = "Pairs of rounds at full load, after two pairs to warm up (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Rounds at the fixed rate, and pairs of rounds at full load, after the warm-up (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
@@ -71,6 +73,13 @@ final class CostCommand implements Callable<Integer> {
                     "At full load, give each broker a slave, and also show the CPU time of the plug-in's threads there.")
     private boolean slaves;
 
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            defaultValue = "2000",
+            description = "Messages per second and broker at the fixed rate (default: ${DEFAULT-VALUE}).")
+    private int rate;
+
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
 
@@ -80,9 +89,9 @@ final class CostCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (rounds < 1 || seconds < 1 || moderateSeconds < 1) {
-            throw usageError("--rounds=" + rounds + " --seconds=" + seconds + " --moderate-seconds=" + moderateSeconds
-                    + ", expected at least 1 for each");
+        if (rate < 1 || rounds < 1 || seconds < 1 || moderateSeconds < 1) {
+            throw usageError("--rate=" + rate + " --rounds=" + rounds + " --seconds=" + seconds + " --moderate-seconds="
+                    + moderateSeconds + ", expected at least 1 for each");
         }
         List<Scenario> parts =
                 names.isEmpty() ? parts() : names.stream().map(this::part).toList();
@@ -100,6 +109,7 @@ final class CostCommand implements Callable<Integer> {
         for (ModerateRateBenchmark.Deployment deployment : ModerateRateBenchmark.Deployment.values()) {
             parts.add(new ModerateRateBenchmark(deployment, Duration.ofSeconds(moderateSeconds)));
         }
+        parts.add(new FixedRateBenchmark(rounds, rate));
         parts.add(new CostBenchmark(rounds, Duration.ofSeconds(seconds), slaves));
         parts.add(new ReportCostBenchmark());
         return parts;

@@ -67,8 +67,7 @@ final class DuplicatesCommand implements Callable<Integer> {
         List<Failure> failures = names.isEmpty()
                 ? List.of(Failure.values())
                 : names.stream().map(this::failure).toList();
-        List<BrokerKind> kinds =
-                withoutTuned ? List.of(BrokerKind.STOCK, BrokerKind.PLUGIN) : List.of(BrokerKind.values());
+        List<BrokerKind> kinds = withoutTuned ? List.of(BrokerKind.STOCK, BrokerKind.PLUGIN) : BrokerKind.COMPARED;
         out.printf("commit %s, %s%n", Machine.commit(), Machine.description());
         Runner runner = new Runner(directory.path(), new Options(kills, false), out);
         DuplicatesTable table = new DuplicatesTable();

@@ -50,7 +50,7 @@ public record CostBenchmark(int pairs, Duration period, boolean withSlaves) impl
     public void run(Stage stage) throws Exception {
         Report report = stage.report();
         stage.start(1);
-        Map<BrokerKind, LoadedBroker> all = stage.onEach(List.of(BrokerKind.values()), LoadedBroker::new);
+        Map<BrokerKind, LoadedBroker> all = stage.onEach(BrokerKind.COMPARED, LoadedBroker::new);
         // A broker first writes its offsets 10 s after its start, and then compiles that code.
         Thread.sleep(IDLE_PERIOD.toMillis());
         for (Map.Entry<BrokerKind, LoadedBroker> broker : all.entrySet()) {

@@ -25,7 +25,7 @@ final class LoadedBroker {
     private static final int MESSAGE_BYTES = 128;
 
     /** One request for a queue. Returns the number of messages that it moved; 0 ends the queue's period. */
-    private interface Request {
+    interface Request {
         int send(int queueId) throws IOException;
     }
 
@@ -75,22 +75,25 @@ final class LoadedBroker {
 
     /** Sends to each queue from one thread, as fast as the broker acknowledges. */
     Sample send(Duration period) throws IOException, InterruptedException, ExecutionException {
-        byte[] body = new byte[MESSAGE_BYTES];
-        return measure(period, queueId -> {
-            broker.admin().send(side.topic(), queueId, Map.of(), body);
-            return 1;
-        });
+        return measure(period, this::sendOne);
+    }
+
+    int sendOne(int queueId) throws IOException {
+        broker.admin().send(side.topic(), queueId, Map.of(), new byte[MESSAGE_BYTES]);
+        return 1;
     }
 
     /** Pulls one message at a time and commits with each pull, which gives the plug-in the most changes per message. */
     Sample consume(Duration period) throws IOException, InterruptedException, ExecutionException {
-        return measure(period, queueId -> {
-            int count = broker.admin()
-                    .pull(side.topic(), side.group(), queueId, consumed.get(queueId), 1, true)
-                    .size();
-            consumed.addAndGet(queueId, count);
-            return count;
-        });
+        return measure(period, this::consumeOne);
+    }
+
+    int consumeOne(int queueId) throws IOException {
+        int count = broker.admin()
+                .pull(side.topic(), side.group(), queueId, consumed.get(queueId), 1, true)
+                .size();
+        consumed.addAndGet(queueId, count);
+        return count;
     }
 
     private Sample measure(Duration period, Request request)
@@ -118,7 +121,8 @@ final class LoadedBroker {
                 : CpuTime.ofPluginThreads(slave.process().process().pid());
     }
 
-    private static long repeatUntil(long endNanos, Request request) throws InterruptedException, ExecutionException {
+    /** Repeats a request in one thread for each queue, and returns the number of messages. */
+    static long repeatUntil(long endNanos, Request request) throws InterruptedException, ExecutionException {
         List<Callable<Long>> queues = new ArrayList<>();
         for (int i = 0; i < Traffic.QUEUES; i++) {
             int queueId = i;

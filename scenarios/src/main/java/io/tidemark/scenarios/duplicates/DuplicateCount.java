@@ -36,7 +36,7 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
 
     /** Compares all kinds of broker. */
     public DuplicateCount(Failure failure, DuplicatesTable table) {
-        this(failure, List.of(BrokerKind.values()), table);
+        this(failure, BrokerKind.COMPARED, table);
     }
 
     @Override

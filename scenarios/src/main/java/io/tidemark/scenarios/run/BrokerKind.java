@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.run;
 
 import java.time.Duration;
+import java.util.List;
 
 /** The brokers that a scenario can compare. */
 public enum BrokerKind {
@@ -9,7 +10,12 @@ public enum BrokerKind {
     /** RocketMQ that writes the offsets of groups and delay levels every {@link #TUNED_INTERVAL}. */
     TUNED("tuned stock"),
     /** A stock broker with the plug-in. */
-    PLUGIN("Tidemark");
+    PLUGIN("Tidemark"),
+    /** A second stock broker, which shows the error of a measurement. */
+    CONTROL("control");
+
+    /** The columns of a table. */
+    public static final List<BrokerKind> COMPARED = List.of(STOCK, TUNED, PLUGIN);
 
     public static final Duration TUNED_INTERVAL = Duration.ofMillis(100);
 
