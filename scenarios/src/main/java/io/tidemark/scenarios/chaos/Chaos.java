@@ -1,30 +1,31 @@
 package io.tidemark.scenarios.chaos;
 
-import io.tidemark.client.TidemarkException;
-import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.failover.cluster.JavaProcess;
-import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.replicated.Replication;
+import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
-import io.tidemark.scenarios.run.VerdictWatch;
-import io.tidemark.scenarios.traffic.Tally;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 
-/** One run of a plan. It continues after a violation, and ends early if the site does not return to PROTECTED. */
+/**
+ * One run of a plan, at a site with the plug-in and at its stock twin. Each goes at its own pace, continues after a violation, and ends
+ * early if it does not recover.
+ */
 public final class Chaos implements Scenario {
+
+    private static final int NODES = 3;
 
     private final Setup setup;
     private final Plan plan;
+    private final Sides<List<Result>> played = new Sides<>(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
+    private int compared;
     private int passed;
     private int failed;
+    /** The twin need not go further than the other site has come. */
+    private volatile int playedWithPlugin = Integer.MAX_VALUE;
 
     public Chaos(Setup setup, Plan plan) {
         this.setup = setup;
@@ -55,82 +56,57 @@ public final class Chaos implements Scenario {
     @Override
     public void run(Stage stage) throws Exception {
         stage.report().note(description());
-        Site site = new Site(stage, setup);
-        Bystanders bystanders = new Bystanders(stage, site);
-        Clients clients = new Clients(stage, site);
-        Broker first = site.awaitHealthy();
-        bystanders.startSurvivor(stage, first, clients.topic());
-        bystanders.flow();
-        clients.flow(first);
-        site.awaitProtected();
-        Outcome start = clients.takeOutcome(first, Set.of());
-        stage.report()
-                .require("the start: " + start.summary(), start.violations().isEmpty());
-        for (Fault fault : plan.faults()) {
-            Thread.sleep(fault.lead().toMillis());
-            // The time of day leads to the fault in the servers' logs.
-            String label = "%d. %s at %tT".formatted(passed + failed + 1, fault, LocalTime.now(ZoneId.systemDefault()));
-            try {
-                survive(stage, label, fault, site, clients, bystanders);
-            } catch (IOException | TidemarkException | RuntimeException e) {
-                failed++;
-                throw new IOException(label + ": " + e.getMessage(), e);
+
+        Replication replication = setup.topology().replication(setup.release());
+        stage.start(NODES, setup.release(), replication.nameServerSettings());
+
+        try {
+            stage.sideBySide(side -> play(side, replication, side.hasPlugin() ? played.plugin() : played.stock()));
+        } finally {
+            compare(stage.report(), played.plugin().size());
+            failed += playedWithPlugin < plan.size() ? 1 : 0;
+        }
+    }
+
+    private List<Result> play(Side side, Replication replication, List<Result> results) throws Exception {
+        try (Site site = new Site(side, setup, replication, plan.kinds().contains(FaultKind.FULL_DISK))) {
+            SiteRun run = new SiteRun(site);
+            for (Fault fault : plan.faults()) {
+                if (side.hasPlugin() || results.size() < playedWithPlugin) {
+                    results.add(run.survive(results.size() + 1, fault));
+                    compare(
+                            side.stage().report(),
+                            Math.min(played.plugin().size(), played.stock().size()));
+                }
             }
+            run.finish();
+        } catch (IOException | RuntimeException e) {
+            if (side.hasPlugin()) {
+                playedWithPlugin = results.size();
+
+                throw e;
+            }
+            // A DLedger group that has lost queue entries may never recover.
+            side.stage().report().note("stock: the twin ends, and excuses no later loss: " + e);
         }
-        Tally tally = clients.drain(site.awaitHealthy());
-        stage.report()
-                .require(
-                        "the whole log: %d messages consumed, %d skipped, %d repeated"
-                                .formatted(tally.consumed(), tally.skipped(), tally.duplicates()),
-                        tally.skipped() == 0);
+        return results;
     }
 
-    private void survive(Stage stage, String label, Fault fault, Site site, Clients clients, Bystanders bystanders)
-            throws Exception {
-        if (fault.quiet()) {
-            clients.pauseProducer();
-            bystanders.pause();
-        }
-        Broker previous = site.awaitHealthy();
-        JavaProcess previousProcess = previous.process();
-        BrokerVerdict before = site.verdicts().read();
-        if (before.verdict() != Verdict.PROTECTED) {
-            stage.report().target(label + ": the verdict left PROTECTED before the fault: " + before.cause(), false);
-            site.awaitProtected();
-        }
-        bystanders.beforeFault(previous);
-        Set<Cause> causes = new Injector(site, clients).inject(fault, previous);
-        site.nodes().awaitFollows(site.nodes().nodes());
-        Broker master = site.awaitHealthy();
-        // Before the producer resumes, so that a quiet site must recover without messages.
-        Duration recovery = site.awaitProtected();
-        if (recovery.compareTo(VerdictWatch.FOLLOW_TARGET) > 0) {
-            stage.report().delay(label + ": the return to PROTECTED", recovery, VerdictWatch.FOLLOW_TARGET);
-        }
-        bystanders.flow();
-        clients.flow(master);
-        List<String> violations = bystanders.violations(master);
-        Outcome outcome = clients.takeOutcome(master, causes);
-        Optional<String> newMaster =
-                master.process().equals(previousProcess) ? Optional.empty() : Optional.of(master.address());
-        record(
-                stage,
-                label,
-                outcome,
-                new Protection(newMaster, site.verdicts().takeRecords(), recovery, causes),
-                violations);
-    }
-
-    private void record(Stage stage, String label, Outcome outcome, Protection protection, List<String> ofBystanders) {
-        outcome.expectedWarnings().forEach(stage::allow);
-        boolean good = outcome.violations().isEmpty() && protection.violations().isEmpty() && ofBystanders.isEmpty();
-        List<String> parts = new ArrayList<>(List.of(outcome.summary(), protection.summary()));
-        parts.addAll(ofBystanders);
-        stage.report().require(label + ": " + String.join("; ", parts), good);
-        if (good) {
-            passed++;
-        } else {
-            failed++;
+    /** Judges the first faults, as far as that has not been done. */
+    private synchronized void compare(Report report, int faults) {
+        for (; compared < faults; compared++) {
+            Result result = played.plugin().get(compared);
+            List<String> lost =
+                    result.lostAgainst(played.stock().stream().skip(compared).findFirst());
+            if (!lost.isEmpty()) {
+                report.fail("%d. %s: lost against stock: %s"
+                        .formatted(compared + 1, plan.faults().get(compared), lost));
+            }
+            if (lost.isEmpty() && result.keptPromises()) {
+                passed++;
+            } else {
+                failed++;
+            }
         }
     }
 }

@@ -181,6 +181,10 @@ final class Clients {
     /** Reads the messages between the protected offsets and the given ones. */
     private List<Long> idsBelow(Broker broker, Map<Integer, Long> offsets) throws IOException {
         List<Long> ids = new ArrayList<>();
+        if (!site.side().hasPlugin()) {
+            // A stock site protects nothing, and its queues may be corrupt.
+            return ids;
+        }
         for (Map.Entry<Integer, Long> queue :
                 broker.admin().ends(traffic.topic(), Traffic.QUEUES).entrySet()) {
             long end = Math.min(queue.getValue(), offsets.getOrDefault(queue.getKey(), 0L));

@@ -17,6 +17,11 @@ record Fault(FaultKind kind, Duration lead, Duration length, int target, boolean
         return candidates.get(target % candidates.size());
     }
 
+    /** Whether an operator creates a topic on the master just before this fault. */
+    boolean followsNewTopic() {
+        return kind.hitsMaster() && kind != FaultKind.FULL_DISK && target % 5 < 2;
+    }
+
     void awaitEnd() throws InterruptedException {
         Thread.sleep(length.toMillis());
     }

@@ -19,10 +19,16 @@ public enum FaultKind {
     PARTITION_MASTER,
     /** An operator moves the master role. */
     ELECTION,
+    /** An operator stops the producers, moves the master role while consumers wait, and starts the producers again at once. */
+    PLANNED_ELECTION,
     /** An operator moves the master role, and then moves it back. */
     FAIL_BACK,
     /** A rolling restart with SIGTERM, slaves first. */
     RESTART_BROKERS,
+    /** The master's disk fills while retries and timer messages fall due, and the master is then killed. */
+    FULL_DISK,
+    /** An operator skips a backlog, and undoes that seconds later. */
+    RESET_PAIR,
     KILL_SLAVE,
     POWER_CUT_SLAVE,
     PAUSE_SLAVE,
@@ -37,6 +43,20 @@ public enum FaultKind {
     RESTART_NODES,
     /** No message is sent. */
     IDLE;
+
+    /** Whether the fault can end the master's term. */
+    boolean hitsMaster() {
+        return compareTo(FULL_DISK) <= 0;
+    }
+
+    /** Returns what is left of this fault at a site without Tidemark. */
+    FaultKind withoutTidemark() {
+        return switch (this) {
+            case KILL_MASTER_AND_NODE, KILL_MASTER_AND_TIDEMARK -> KILL_MASTER;
+            case PARTITION_TIDEMARK, KILL_NODE, PAUSE_NODE, PARTITION_NODE, NODE_ELECTION, RESTART_NODES -> IDLE;
+            default -> this;
+        };
+    }
 
     @Override
     public String toString() {

@@ -18,7 +18,7 @@ record Injector(Site site, Clients clients) {
         Broker slave = fault.targetAmong(site.others(master));
         LocalCluster nodes = site.nodes();
         ClusterNode node = fault.targetAmong(nodes.nodes());
-        return switch (fault.kind()) {
+        return switch (site.side().hasPlugin() ? fault.kind() : fault.kind().withoutTidemark()) {
             case KILL_MASTER -> onMaster.kill();
             case KILL_MASTER_AND_NODE -> onMaster.killWith(node);
             case KILL_MASTER_AND_TIDEMARK -> onMaster.killWithTidemark();
@@ -26,8 +26,11 @@ record Injector(Site site, Clients clients) {
             case PAUSE_MASTER -> onMaster.pause(fault);
             case PARTITION_MASTER -> onMaster.partition(fault);
             case ELECTION -> onMaster.elect(slave);
+            case PLANNED_ELECTION -> onMaster.electAsPlanned(slave);
             case FAIL_BACK -> onMaster.failBack(slave);
             case RESTART_BROKERS -> onMaster.restartAfterSlaves();
+            case FULL_DISK -> onMaster.fillDisk();
+            case RESET_PAIR -> Set.of(); // it needs its own consumer; see ResetPair
             case KILL_SLAVE -> harmless(slave::kill, site::launchBrokers);
             case POWER_CUT_SLAVE -> harmless(() -> site.cutPower(slave), site::launchBrokers);
             case PAUSE_SLAVE -> harmless(signal("STOP", slave), fault::awaitEnd, signal("CONT", slave));

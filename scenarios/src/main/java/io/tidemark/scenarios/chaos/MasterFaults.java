@@ -2,13 +2,17 @@ package io.tidemark.scenarios.chaos;
 
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.Signals;
+import io.tidemark.failover.disk.SmallDisks;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.rocketmq.Broker;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Injects faults into the current master, and undoes them. Each method returns the causes for warnings that it gave. */
 record MasterFaults(Site site, Clients clients, Broker master) {
@@ -52,11 +56,33 @@ record MasterFaults(Site site, Clients clients, Broker master) {
         consumeOnSlave(successor);
         // RocketMQ never truncates a fixed slave, so an operator must replace a log that is ahead of the master's.
         successor.kill();
-        Path log = successor.store().resolve("commitlog");
-        ClusterNode.deleteTree(log);
-        ClusterNode.copyTree(master.store().resolve("commitlog"), log);
+        Path log = Site.logDirectory(successor);
+        try (Stream<Path> files = Files.list(Site.logDirectory(master))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, log.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
         restartFixedMaster();
         return Set.of(Cause.LOST_TAIL);
+    }
+
+    /**
+     * Neither site's result may depend on the phase of RocketMQ's timers. So an electable slave is paused, and copies nothing of what its master
+     * drops, while a fixed master runs until it has saved all of that.
+     */
+    Set<Cause> fillDisk() throws IOException, InterruptedException {
+        Process slave = site.others(master).get(0).process().process();
+        clients.leave(master);
+        if (site.elects()) {
+            Signals.send("STOP", slave);
+        }
+        SmallDisks.fill(Site.logDirectory(master), 2 << 20);
+        Thread.sleep(site.elects() ? 6_000 : 30_000);
+        master.kill();
+        Signals.send("CONT", slave);
+        SmallDisks.empty(Site.logDirectory(master));
+        bringBack(failOver());
+        return Set.of(Cause.FULL_DISK);
     }
 
     Set<Cause> pause(Fault fault) throws IOException, InterruptedException {
@@ -95,6 +121,16 @@ record MasterFaults(Site site, Clients clients, Broker master) {
 
     Set<Cause> elect(Broker successor) throws IOException, InterruptedException {
         handOver(master, successor);
+        return Set.of();
+    }
+
+    Set<Cause> electAsPlanned(Broker successor) throws IOException, InterruptedException {
+        clients.leave(master);
+        Broker elected = site.elect(master, successor);
+        clients.query(elected);
+        // In the other elections, the old master finds its successor by itself, which can take 30 s.
+        master.admin().register();
+        clients.flow(elected);
         return Set.of();
     }
 

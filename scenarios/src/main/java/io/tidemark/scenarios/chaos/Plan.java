@@ -36,6 +36,6 @@ public record Plan(long seed, List<FaultKind> kinds, int size) {
                 Duration.ofMillis(1_000 + random.nextInt(4_000)),
                 Duration.ofMillis(lengthMillis),
                 random.nextInt(Integer.MAX_VALUE),
-                idle || random.nextInt(4) == 0);
+                idle || kind == FaultKind.FULL_DISK || kind == FaultKind.PLANNED_ELECTION || random.nextInt(4) == 0);
     }
 }

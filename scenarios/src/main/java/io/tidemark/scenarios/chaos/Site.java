@@ -5,19 +5,23 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.failover.disk.SmallDisks;
 import io.tidemark.scenarios.fault.PowerSupply;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.PluginWarning;
-import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.VerdictWatch;
+import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Traffic;
 import io.tidemark.scenarios.traffic.Workload;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,12 +29,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.exception.MQClientException;
 
-/** The servers of a chaos run: a replica set with RocketMQ's default intervals, and three nodes. Owned by one thread. */
-final class Site {
+/** A replica set of a chaos run, with RocketMQ's default intervals. Owned by one thread. */
+final class Site implements AutoCloseable {
 
-    private static final int NODES = 3;
+    private static final int DISK_MEGABYTES = 128;
+    /** RocketMQ first checks its disk a minute after its start. */
+    private static final Duration FIRST_DISK_CHECK = Duration.ofSeconds(62);
 
     private final Side side;
     private final Setup setup;
@@ -43,11 +50,12 @@ final class Site {
     private final Map<Broker, Integer> warningsTaken = new HashMap<>();
 
     /** Starts all servers, and waits for a master. */
-    Site(Stage stage, Setup setup) throws IOException {
+    Site(Side side, Setup setup, Replication replication, boolean hasSmallDisks) throws IOException {
         this.setup = setup;
-        Replication replication = setup.topology().replication(setup.release());
-        stage.start(NODES, setup.release(), replication.nameServerSettings());
-        side = stage.side(BrokerKind.PLUGIN);
+        this.side = side;
+        Stage stage = side.stage();
+        // Before the brokers, so that the stage closes them first.
+        SmallDisks disks = stage.own(new SmallDisks());
         side.use(setup.workload());
         members = replication.installMembers(side);
         network = new Network(side, replication, members);
@@ -57,9 +65,16 @@ final class Site {
                 Workload.TIMER.configure(member);
                 // The broker scans its whole wheel every second, and for each request for its status.
                 member.addJvmOption("-XX:TieredStopAtLevel=4");
+                // Optimizing any other code would take a third of a short-lived broker's CPU time.
+                Stream.of("Invocation", "Compile", "BackEdge")
+                        .forEach(count -> member.addJvmOption("-XX:Tier4" + count + "Threshold=5000000"));
             }
             // Each revive queue has a thread.
             member.set("reviveQueueNum", 1);
+            if (hasSmallDisks) {
+                disks.mount(logDirectory(member), DISK_MEGABYTES);
+                member.set("cleanResourceInterval", 500);
+            }
             setup.brokerSettings().forEach(member::set);
             if (setup.topology().supports(FaultKind.POWER_CUT_MASTER)) {
                 power.put(member, new PowerSupply(member));
@@ -75,6 +90,65 @@ final class Site {
             launchBrokers();
             members.get(1).awaitStarted();
         }
+    }
+
+    Side side() {
+        return side;
+    }
+
+    /** Returns a name for this site alone. The sites share their name server. */
+    String own(String name) {
+        return name + "-" + side.name();
+    }
+
+    static Path logDirectory(Broker member) {
+        return member.store().resolve("commitlog");
+    }
+
+    boolean delays() {
+        return setup.workload() == Workload.DELAYED;
+    }
+
+    /** Waits until a master would notice a full disk. */
+    void awaitDiskChecks(Broker master) throws IOException, InterruptedException {
+        long bootMillis =
+                Long.parseLong(String.valueOf(master.admin().runtimeInfo().get("bootTimestamp")));
+        Thread.sleep(Math.max(0, bootMillis + FIRST_DISK_CHECK.toMillis() - System.currentTimeMillis()));
+    }
+
+    /** Describes each member whose queues stay shorter than the master's are now. It would skip those messages as master. */
+    List<String> lackingMembers(Broker master) throws Exception {
+        List<String> lacking = new ArrayList<>();
+        for (Broker other : others(master)) {
+            if (!Trial.holdsWithin(Duration.ofSeconds(side.hasPlugin() ? 20 : 2), () -> lead(master, other) <= 0)) {
+                lacking.add("the queues of %s lack %d messages".formatted(other, lead(master, other)));
+            }
+        }
+        return lacking;
+    }
+
+    private long lead(Broker master, Broker other) throws IOException {
+        return ends(master).values().stream().mapToLong(Long::longValue).sum()
+                - ends(other).values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Returns how often the plug-in has sent a group's consumer back. */
+    long sentBack(String group) throws IOException {
+        long times = 0;
+        for (Broker member : members) {
+            try (Stream<String> lines =
+                    Files.lines(member.installation().home().resolve("console.log"), StandardCharsets.ISO_8859_1)) {
+                times += lines.filter(line -> line.contains("sending it back: group=" + group + " "))
+                        .count();
+            }
+        }
+        return times;
+    }
+
+    /** Ends the brokers, so that they take no CPU time from the other site. */
+    @Override
+    public void close() {
+        replicas.kill();
     }
 
     boolean elects() {
@@ -168,7 +242,10 @@ final class Site {
     void awaitLogOf(Broker broker) throws IOException {
         Map<Integer, Long> ends = ends(broker);
         for (Broker other : others(broker)) {
-            if (other.isRunning()) {
+            if (other.isRunning() && !side.hasPlugin()) {
+                // A stock member's queues may never catch up.
+                other.awaitLogOf(broker);
+            } else if (other.isRunning()) {
                 other.process()
                         .await(
                                 other + " has the queues up to " + ends,
@@ -180,6 +257,9 @@ final class Site {
 
     /** Waits until all brokers run, the master is attached, and each slave could take over. Returns the master. */
     Broker awaitHealthy() throws IOException {
+        if (side.hasPlugin()) {
+            nodes().awaitFollows(nodes().nodes());
+        }
         members.forEach(Broker::awaitStarted);
         if (!elects() && setup.release() != Distribution.V4_9) {
             network.connectSlave(members.get(0), members.get(1));
@@ -202,7 +282,9 @@ final class Site {
     /** Waits until new reports of all members give the verdict PROTECTED, and returns how long that took. */
     Duration awaitProtected() {
         Instant start = Instant.now();
-        verdicts.awaitProtected(members);
+        if (side.hasPlugin()) {
+            verdicts.awaitProtected(members);
+        }
         return Duration.between(start, Instant.now());
     }
 
@@ -221,7 +303,8 @@ final class Site {
         Broker master = awaitElected(members);
         for (Broker member : members) {
             String expected = member.equals(master) ? "ATTACHED" : "SLAVE";
-            if (!expected.equals(member.admin().runtimeInfo().get("tidemarkState"))) {
+            if (side.hasPlugin()
+                    && !expected.equals(member.admin().runtimeInfo().get("tidemarkState"))) {
                 return Optional.empty();
             }
         }

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.chaos;
 
+import io.tidemark.failover.disk.SmallDisks;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Distribution;
@@ -23,9 +24,11 @@ public enum Topology {
     /** Returns whether a kind of fault can be injected. */
     public boolean supports(FaultKind kind) {
         return switch (kind) {
-            case ELECTION, FAIL_BACK -> elects();
+            case ELECTION, PLANNED_ELECTION, FAIL_BACK -> elects();
             // PowerSupply cannot find the flushed position of DLedger's log.
             case POWER_CUT_MASTER, POWER_CUT_SLAVE -> this != DLEDGER;
+            // DLedger's log has a directory and a disk check of its own.
+            case FULL_DISK -> this != DLEDGER && SmallDisks.isAvailable();
             default -> true;
         };
     }

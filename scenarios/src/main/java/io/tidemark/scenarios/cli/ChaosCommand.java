@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         name = "chaos",
         mixinStandardHelpOptions = true,
         description =
-                "Injects a random sequence of faults into real brokers and three nodes. Fails on a skipped message, "
+                "Injects a random sequence of faults into real brokers and three nodes, and into a stock twin. Fails on a lost message, "
                         + "a false notice, or a repeat that the plug-in must prevent.")
 final class ChaosCommand implements Callable<Integer> {
 

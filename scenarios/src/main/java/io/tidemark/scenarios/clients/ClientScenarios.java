@@ -25,7 +25,8 @@ public final class ClientScenarios {
                 new StalledBehindProxy(),
                 new FailoverBehindProxy(Proxy.DEFAULT_ROUTE_SECONDS),
                 new FailoverBehindProxy(1),
-                new QuickUndo(Distribution.V5_5_1),
-                new QuickUndo(Distribution.V4_9));
+                new QuickUndo(Distribution.V5_3, true),
+                new QuickUndo(Distribution.V5_5_1, false),
+                new QuickUndo(Distribution.V4_9, false));
     }
 }

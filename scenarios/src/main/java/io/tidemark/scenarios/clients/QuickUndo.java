@@ -4,77 +4,35 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.safety.Trial;
-import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.scenarios.traffic.StuckConsumer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
-import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
-import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
-import org.apache.rocketmq.client.exception.MQClientException;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 
-/** Without {@code useServerSideResetOffset}, an operator skips a backlog, and undoes that while the client pauses for the skip. */
-record QuickUndo(Distribution release) implements Scenario {
+/** An operator skips a backlog, and undoes that seconds later. Without {@code useServerSideResetOffset}, the client still pauses for the skip. */
+record QuickUndo(Distribution release, boolean isServerSide) implements Scenario {
     private static final int BACKLOG = 100;
-    private static final List<Integer> UNDO_SECONDS = List.of(3, 6, 9);
+    private static final List<Integer> UNDO_SECONDS = List.of(1, 3, 6, 9);
     private static final Duration STALL_MAX = Duration.ofSeconds(90);
-
-    /** A push consumer with RocketMQ's default timers, which finishes no message until it is released. */
-    private static final class Reader implements AutoCloseable {
-        final DefaultMQPushConsumer client;
-        final Set<Long> received = ConcurrentHashMap.newKeySet();
-        final CompletableFuture<Boolean> stuck = new CompletableFuture<>();
-        final CompletableFuture<Boolean> released = new CompletableFuture<>();
-
-        Reader(Side side, String group) throws MQClientException {
-            client = new DefaultMQPushConsumer(group);
-            client.setNamesrvAddr(side.stage().nameServer().address());
-            client.setClientIP(Installation.HOST);
-            client.setInstanceName(group + "-" + System.nanoTime());
-            // The default on two cores. Each reset blocks one of these threads, which also complete the client's
-            // requests.
-            client.setClientCallbackExecutorThreads(2);
-            client.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-            client.setConsumeThreadMin(1);
-            client.subscribe(side.topic(), "*");
-            client.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
-                stuck.complete(true);
-                released.join();
-                messages.forEach(message -> received.add(Traffic.idOf(message)));
-                return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
-            });
-            client.start();
-        }
-
-        @Override
-        public void close() {
-            released.complete(true);
-            client.shutdown();
-        }
-    }
 
     @Override
     public String name() {
-        return "quick-undo-" + release.version();
+        return "quick-undo-" + (isServerSide ? "server-side" : release.version());
     }
 
     @Override
     public String description() {
-        return "a client-side reset is undone during the client's pause, and the consumer continues";
+        return "a " + (isServerSide ? "server" : "client")
+                + "-side reset is undone within seconds, and the consumer continues";
     }
 
     @Override
@@ -90,7 +48,7 @@ record QuickUndo(Distribution release) implements Scenario {
 
     private Duration run(Side side) throws Exception {
         Broker broker = side.broker("broker", release, JavaRuntime.current());
-        broker.set("useServerSideResetOffset", false);
+        broker.set("useServerSideResetOffset", isServerSide);
         broker.start();
         broker.admin().createTopic(side.topic(), 1);
         for (int id = 0; id < BACKLOG; id++) {
@@ -98,21 +56,22 @@ record QuickUndo(Distribution release) implements Scenario {
         }
         side.stage().nameServer().awaitMaster(side.topic(), broker);
         side.meet();
-        Map<Integer, Reader> readers = new TreeMap<>();
+        Map<Integer, StuckConsumer> readers = new TreeMap<>();
         for (int seconds : UNDO_SECONDS) {
             String group = side.group() + seconds;
             broker.admin().createGroup(group);
             broker.admin().commit(side.topic(), group, 0, 0);
-            Reader reader = side.stage().own(new Reader(side, group));
+            StuckConsumer reader =
+                    side.stage().own(new StuckConsumer(side.stage().nameServer(), side.topic(), group));
             readers.put(seconds, reader);
             broker.process().await(group + " receives a message", reader.stuck::isDone);
         }
 
         Instant skipped = Instant.now();
-        for (Reader reader : readers.values()) {
+        for (StuckConsumer reader : readers.values()) {
             reset(side, broker, reader, true);
         }
-        for (Map.Entry<Integer, Reader> undo : readers.entrySet()) {
+        for (Map.Entry<Integer, StuckConsumer> undo : readers.entrySet()) {
             Thread.sleep(Math.max(
                     0,
                     Duration.between(Instant.now(), skipped.plusSeconds(undo.getKey()))
@@ -135,7 +94,7 @@ record QuickUndo(Distribution release) implements Scenario {
         return Duration.between(skipped, Instant.now());
     }
 
-    private static void reset(Side side, Broker broker, Reader reader, boolean toEnd) throws Exception {
+    private static void reset(Side side, Broker broker, StuckConsumer reader, boolean toEnd) throws Exception {
         String group = reader.client.getConsumerGroup();
         if (side.hasPlugin()) {
             side.stage().tidemark().reset(broker, side.topic(), group, Map.of(0, toEnd ? BACKLOG : 0L));
