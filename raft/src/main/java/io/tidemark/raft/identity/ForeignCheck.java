@@ -16,6 +16,9 @@ import java.util.SortedMap;
  */
 final class ForeignCheck {
 
+    /** A node that no peer responds to has no majority, so this wait delays no commit. */
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
+
     private final DataDirectory directory;
     private final PeerPoll peers;
     private final Duration timeout;
@@ -28,8 +31,14 @@ final class ForeignCheck {
 
     void requireSameCluster(StoredIdentity own) throws ForeignClusterException, StartCancelledException {
         long deadline = System.nanoTime() + timeout.toNanos();
+        long silenceDeadline = System.nanoTime() + SILENCE_MAX.toNanos();
         while (true) {
             SortedMap<String, HelloReply> replies = peers.askAll(own.incarnation());
+            if (replies.isEmpty() && peers.hasTimedOut() && System.nanoTime() - silenceDeadline < 0) {
+                // On a starved host, that does not mean that they are down.
+                peers.pause("no peer has responded in time");
+                continue;
+            }
             Optional<HelloReply> successor = replies.values().stream()
                     .filter(reply -> StoredIdentity.isReplaced(own.clusterId(), reply.replaced()))
                     .findFirst();

@@ -54,6 +54,7 @@ final class PeerPoll implements AutoCloseable {
     /** Why a configured peer gave no usable response to the last poll, by node id. */
     private final Map<String, String> problems = new ConcurrentSkipListMap<>();
 
+    private boolean hasOpenCalls;
     private long lastLineNanos = System.nanoTime() - BETWEEN_LINES.toNanos() + TimeUnit.SECONDS.toNanos(2);
 
     PeerPoll(IdentitySettings settings, RaftRpc rpc, Troubles troubles) {
@@ -90,12 +91,18 @@ final class PeerPoll implements AutoCloseable {
                         ask(address, request, open, reply -> named(nodeId, address, reply, replies)));
         others.forEach(address -> ask(address, request, open, reply -> replies.putIfAbsent(reply.nodeId(), reply)));
         await(open, TIMEOUT);
+        hasOpenCalls = open.getCount() > 0;
         replies.values().forEach(reply -> askAlso(reply.addresses()));
         membersTold = replies.values().stream()
                 .flatMap(reply -> reply.addresses().stream())
                 .distinct()
                 .toList();
         return new TreeMap<>(replies);
+    }
+
+    /** Whether any peer has neither responded to the last poll nor refused it. */
+    boolean hasTimedOut() {
+        return hasOpenCalls || problems.values().stream().anyMatch(problem -> problem.endsWith(CallFailure.TIMED_OUT));
     }
 
     private void ask(Endpoint address, HelloRequest request, CountDownLatch open, Consumer<HelloReply> onResponse) {

@@ -5,6 +5,8 @@ import java.util.Locale;
 /** Explains a failed {@link RaftRpc#call} to an operator. */
 public final class CallFailure {
 
+    public static final String TIMED_OUT = "timed out";
+
     private CallFailure() {}
 
     /** Returns the reason in a few words, such as "connection refused". */
@@ -19,7 +21,7 @@ public final class CallFailure {
             return "connection refused";
         }
         if (text.contains("timeout") || text.contains("timed out")) {
-            return "timed out";
+            return TIMED_OUT;
         }
         return root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
     }

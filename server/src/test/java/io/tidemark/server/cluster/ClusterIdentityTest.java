@@ -124,7 +124,11 @@ class ClusterIdentityTest {
         Path own = Files.move(node.data(), node.directory().resolve("own-data"));
 
         copy(other.node("n1").data(), node.data());
+        // Its first poll of the peers times out, as on a starved host.
+        cluster.others(node).forEach(ClusterNode::pause);
         node.start();
+        node.awaitOutput("no peer has responded in time");
+        cluster.others(node).forEach(ClusterNode::resume);
         assertThat(node.awaitExit()).isEqualTo(DATA_REFUSED);
         assertThat(node.output()).contains("foreign cluster: file=" + identity(node), clusterId, otherClusterId);
 
