@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.chaos;
 
 import io.tidemark.scenarios.replicated.Replication;
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
@@ -61,7 +62,14 @@ public final class Chaos implements Scenario {
         stage.start(NODES, setup.release(), replication.nameServerSettings());
 
         try {
-            stage.sideBySide(side -> play(side, replication, side.hasPlugin() ? played.plugin() : played.stock()));
+            if (setup.topology() == Topology.DLEDGER) {
+                // Six members would starve each other on a small machine, and their writes would time out.
+                play(stage.side(BrokerKind.PLUGIN), replication, played.plugin());
+                stage.tidemark().cluster().killAll();
+                play(stage.side(BrokerKind.STOCK), replication, played.stock());
+            } else {
+                stage.sideBySide(side -> play(side, replication, side.hasPlugin() ? played.plugin() : played.stock()));
+            }
         } finally {
             compare(stage.report(), played.plugin().size());
             failed += playedWithPlugin < plan.size() ? 1 : 0;
