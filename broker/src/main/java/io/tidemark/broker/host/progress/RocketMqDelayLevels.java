@@ -52,7 +52,7 @@ public final class RocketMqDelayLevels implements DelayLevels {
         this.newTask = newTask;
     }
 
-    /** @param service the broker's in 5.x, and the store's in 4.9 */
+    /** Takes the broker's service in 5.x, and the store's in 4.9. */
     @SuppressWarnings("unchecked")
     public static DelayLevels of(Object service) {
         return new RocketMqDelayLevels(

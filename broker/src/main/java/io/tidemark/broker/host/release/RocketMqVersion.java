@@ -45,7 +45,7 @@ public final class RocketMqVersion {
                 : Long.MAX_VALUE;
     }
 
-    /** @throws IllegalStateException if the release is too old for the plug-in */
+    /** Throws an {@link IllegalStateException} if the release is too old for the plug-in. */
     public void requireSupported() {
         if (!isAtLeast(Mechanism.OFFSETS.since)) {
             throw new IllegalStateException("RocketMQ " + name

@@ -10,7 +10,7 @@ import java.util.Objects;
 public final class DledgerReplication implements Replication {
     private final Object state;
 
-    /** @param state DLedger's {@code MemberState} */
+    /** Takes DLedger's {@code MemberState}. */
     public DledgerReplication(Object state) {
         this.state = state;
     }
