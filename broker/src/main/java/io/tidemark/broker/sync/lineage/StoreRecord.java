@@ -156,6 +156,10 @@ public final class StoreRecord {
             offsetFile.adoptLoaded();
             delayFile.adoptLoaded();
         }
+        if (edited && !doubtsDelays && !loaded.isEmpty()) {
+            // The table records the edit only with its next save. A start before that must find it again.
+            offsetFile.last = NO_DIGEST;
+        }
         offsetFile.forgetIfLost();
         delayFile.forgetIfLost();
         savesAtStart = saves;
