@@ -22,6 +22,7 @@ enum Coincidence {
     private static final double CHANCE_MIN = 0.001;
 
     private static final String ENDS = "STOP|CRASH|POWER_CUT";
+    private static final String SLAVE_READ = ".* (" + ENDS + ") (PASS )*CONSUME.*";
     private static final String FAULTS = ENDS + "|PROMOTE|PAUSE|DEPOSE|CUT_OFF|SET_LINK|TIDEMARK_(DOWN|FROZEN)";
 
     /** How many of 100,000 seeds may be of this kind. */
@@ -48,9 +49,10 @@ enum Coincidence {
             case REPLACED_FILES -> count(events, "(PUT_BACK|EDIT|LOSE|USE)_\\w+|FAIL_TO_START|SET_JAR") > 0;
             case REPLACED_TIDEMARK -> count(events, "(RESTORE|WIPE)_TIDEMARK|FORGET_BROKER") > 0;
             case RECREATED_TOPIC -> count(events, "RECREATE_TOPIC") > 0 && withFinale > 0;
-            case RESET_AMID_FAULTS -> count(events, "(RESET|DELETE_GROUP)\\w*") > 0 && withFinale > 1;
+            case RESET_AMID_FAULTS ->
+                count(events, "(RESET|DELETE_GROUP)\\w*") > 0 && (withFinale > 1 || events.matches(SLAVE_READ));
             case TWO_MASTERS -> events.matches(".* (PAUSE|DEPOSE) .*PROMOTE .*");
-            case READ_ON_SLAVE -> events.matches(".* (" + ENDS + ") (PASS )*CONSUME.* PROMOTE .*");
+            case READ_ON_SLAVE -> events.matches(SLAVE_READ + " PROMOTE .*");
             case SUCCESSIVE_FAULTS -> withFinale > 1;
         };
     }
@@ -64,7 +66,8 @@ enum Coincidence {
 
     private boolean mayCause(Violation.Kind violation) {
         return switch (violation) {
-            case FILE_NOT_FOLLOWED, REPEATS -> this == REPLACED_FILES;
+            case FILE_NOT_FOLLOWED -> this == REPLACED_FILES;
+            case REPEATS, STALE_RESET -> this == REPLACED_FILES || this == RESET_AMID_FAULTS;
             case RESET_NOT_FOLLOWED -> this == RESET_AMID_FAULTS;
             default -> violation.isNoWorseThanStock();
         };

@@ -240,7 +240,9 @@ final class TidemarkResets {
         return of(start.position()).stream()
                 .filter(reset -> Objects.equals(reset.move.offset(), start.offset()))
                 .findFirst()
-                .map(reset -> new Violation(Violation.Kind.STALE_RESET, reset + " was over. " + violation.getMessage()))
+                .map(reset -> new Violation(
+                        violation.kind == Violation.Kind.SKIPS ? violation.kind : Violation.Kind.STALE_RESET,
+                        reset + " was over. " + violation.getMessage()))
                 .orElse(violation);
     }
 }
