@@ -71,7 +71,7 @@ public final class Replicator {
     private volatile boolean tickFailed;
 
     private volatile boolean stepFailed;
-    /** Whether RocketMQ has lacked a class or member at run time. That does not pass. */
+    /** Whether RocketMQ has lacked a class or member at run time, which lasts until a restart. */
     private volatile boolean linkFailed;
 
     // The following fields are guarded by this replicator.

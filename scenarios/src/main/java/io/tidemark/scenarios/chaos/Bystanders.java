@@ -134,8 +134,7 @@ final class Bystanders {
                 violations.add("%d of %s were skipped".formatted(missing.size(), flow.label));
             }
             int repeats = flow.settled.repeats(flow.arrived.in(master));
-            // A successor that lacks a topic takes none of the broker's own progress, which could have passed its POP
-            // checkpoints.
+            // A successor that lacks a topic takes none of the broker's own progress.
             if (repeats > 0 && !(fault.followsNewTopic() && site.elects() && !flow.equals(survivor()))) {
                 violations.add("%d of %s came again after they had settled".formatted(repeats, flow.label));
             }

@@ -23,8 +23,7 @@ public final class StuckConsumer implements AutoCloseable {
         client.setNamesrvAddr(nameServer.address());
         client.setClientIP(Installation.HOST);
         client.setInstanceName(group + "-" + System.nanoTime());
-        // The default on two cores. Each reset blocks one of these threads, which also complete the client's
-        // requests.
+        // The default on two cores. Each reset blocks one of these threads, which also complete requests.
         client.setClientCallbackExecutorThreads(2);
         client.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         client.setConsumeThreadMin(1);
