@@ -12,6 +12,7 @@ final class FakeHost implements HostBroker {
     boolean master;
     long end;
     boolean hasOffset = true;
+    boolean dispatched = true;
     boolean broadcasting;
     boolean locked;
     int longPolls;
@@ -28,7 +29,7 @@ final class FakeHost implements HostBroker {
 
     @Override
     public boolean isDispatched(long logPosition) {
-        return true;
+        return dispatched;
     }
 
     @Override

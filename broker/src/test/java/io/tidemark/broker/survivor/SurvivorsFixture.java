@@ -12,14 +12,14 @@ abstract class SurvivorsFixture {
 
     final FakeHost host = new FakeHost();
     final List<String> history = new ArrayList<>();
+    final RecordedLog log = new RecordedLog();
     final SavedMessages saved;
     final Survivors survivors;
     long nanos;
 
     SurvivorsFixture(boolean observes) {
         host.end = 400;
-        saved = new SavedMessages(
-                observes, () -> "b:1", (kind, text) -> history.add(kind + ": " + text), new RecordedLog());
+        saved = new SavedMessages(observes, () -> "b:1", (kind, text) -> history.add(kind + ": " + text), log);
         survivors = new Survivors(host, saved, () -> nanos);
     }
 

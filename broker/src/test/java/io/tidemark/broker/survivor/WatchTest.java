@@ -1,0 +1,84 @@
+package io.tidemark.broker.survivor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** When a master watches, and what it remembers. */
+class WatchTest extends SurvivorsFixture {
+    private final Client survivor = new Client("a", "a@1");
+
+    WatchTest() {
+        super(false);
+    }
+
+    @Test
+    void aPositionIsItsTopicGroupAndQueue() {
+        Position same = new Position("orders", "billing", 0);
+
+        assertThat(same).isEqualTo(POSITION).hasSameHashCodeAs(POSITION);
+        assertThat(List.of(
+                        "orders",
+                        new Position("other", "billing", 0),
+                        new Position("orders", "other", 0),
+                        new Position("orders", "billing", 1)))
+                .noneMatch(same::equals);
+    }
+
+    @Test
+    void aSurvivorIsLoggedOnce() {
+        promoteAndGrowTo(600);
+        survivor.push(500, 450);
+        survivor.push(500, 500);
+
+        assertThat(log.lines)
+                .singleElement()
+                .asString()
+                .contains("sending it back: group=billing topic=orders queueId=0 offset=500 resume=400");
+    }
+
+    @Test
+    void nothingIsCorrectedUntilTheQueuesHaveTheWholeLog() {
+        host.dispatched = false;
+        promoteAndGrowTo(600);
+        assertThat(survivor.commit(500)).isEqualTo(500);
+
+        host.dispatched = true;
+        assertThat(survivor.commit(500)).isEqualTo(400);
+    }
+
+    @Test
+    void aBrokerThatStartsAsMasterWatchesFromBeforeItsFirstMessage() {
+        host.master = true;
+        Survivors started = new Survivors(host, saved, () -> nanos);
+        host.end = 600;
+
+        assertThat(started.commit(survivor, POSITION, 500, false)).isEqualTo(400);
+    }
+
+    @Test
+    void aReaderThatHasLeftMayReturnWithAnyOffset() {
+        promoteAndGrowTo(600);
+        Client reader = new Client("b", "b@1");
+        reader.query();
+        reader.push(0, 0);
+        reader.open = false;
+
+        assertThat(survivor.push(500, 500)).isEqualTo(SERVED);
+    }
+
+    @Test
+    void aClosedWatchAdmitsNoNewSurvivorAndEndsWhenItsLastOneLeaves() {
+        pass(Watch.OPEN_NANOS);
+        promoteAndGrowTo(600);
+        assertThat(survivor.commit(500)).isEqualTo(400);
+
+        pass(Watch.OPEN_NANOS);
+        assertThat(new Client("b", "b@1").commit(500)).isEqualTo(500);
+
+        survivor.open = false;
+        survivors.tick();
+        assertThat(survivors.isIdle()).isTrue();
+    }
+}
