@@ -122,7 +122,15 @@ final class TidemarkResets {
         }
     }
 
-    void copied(Host slave) {
+    /** Keeps the operator's last word on a deleted topic's messages, which a truncated log can bring back. */
+void deletingTopic(Store store) {
+ for (Position position : Position.ALL) {
+  of(position).stream().findFirst().filter(reset -> !reset.answered && position.topic().equals(Position.TOPIC))
+   .ifPresent(reset -> world.oracle.stock.waiveBefore(store, position, reset.move));
+ }
+}
+
+void copied(Host slave) {
         resets.forEach(reset -> reset.uncopied.remove(slave));
     }
 
