@@ -113,6 +113,17 @@ groups:
           description: 'Commits and linearizable reads fail. Check that a majority of the nodes is running and that they can reach each other on their Raft ports.'
           runbook: docs/operating/alerts.md#tidemarknoleader
 
+      - alert: TidemarkClusterSplit
+        # A deposed leader is ready for a few seconds at most.
+        expr: count by (job, namespace) (tidemark_leader == 1 and tidemark_ready == 1) > 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.job }} is split into {{ $value }} clusters'
+          description: 'Each takes commits, as after a restore on several hosts. Keep one cluster, empty the other nodes and add them to it.'
+          runbook: docs/operating/alerts.md#tidemarkclustersplit
+
       - alert: TidemarkNodeNotReady
         expr: >-
           tidemark_ready == 0

@@ -524,3 +524,20 @@ tests:
               summary: 'The table of n1 is almost full'
               description: 'At 100%, commits cannot create positions. Delete unused groups, or raise the heap or positionsMax on all nodes.'
               runbook: docs/operating/alerts.md#tidemarktablefull
+
+  - name: a backup was restored on two hosts
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_leader{job="tidemark", instance="n1"}', values: '1x8'}
+      - {series: 'tidemark_ready{job="tidemark", instance="n1"}', values: '1x8'}
+      - {series: 'tidemark_leader{job="tidemark", instance="n2"}', values: '1x8'}
+      - {series: 'tidemark_ready{job="tidemark", instance="n2"}', values: '1x8'}
+    alert_rule_test:
+      - alertname: TidemarkClusterSplit
+        eval_time: 90s
+        exp_alerts:
+          - exp_labels: {severity: critical, job: tidemark}
+            exp_annotations:
+              summary: 'tidemark is split into 2 clusters'
+              description: 'Each takes commits, as after a restore on several hosts. Keep one cluster, empty the other nodes and add them to it.'
+              runbook: docs/operating/alerts.md#tidemarkclustersplit

@@ -48,7 +48,7 @@ class BrokersCheckTest {
 
         CommandRun text = command("check");
         assertThat(text.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(text.out())
+        assertThat(text.out().replaceAll("\\s+", " "))
                 .contains(
                         "b: UNPROTECTED",
                         "Remedy: Fix.",
@@ -57,7 +57,7 @@ class BrokersCheckTest {
                         "about 1,600 messages without Tidemark, and 4 with it.")
                 .doesNotContain("exception", "covered")
                 .containsOnlyOnce("Cause.");
-        assertThat(text.err()).contains("restart or rebalance");
+        assertThat(text.out()).contains("If all consumers restart");
         assertThat(command("check -o csv").out())
                 .endsWith(
                         "b,UNPROTECTED,k,Cause.,Fix.,failover,false,1600,4,a.b,slave,s:1,reporting,full,1.2.3,5.3.3,25,UNPROTECTED,,0,,false,,,,,\n");
@@ -75,13 +75,13 @@ class BrokersCheckTest {
 
         CommandRun text = command("check");
         assertThat(text.exitCode()).isEqualTo(ExitCode.DONE);
-        assertThat(text.out())
+        assertThat(text.out().replaceAll("\\s+", " "))
                 .containsSubsequence(
-                        "b: PROTECTED, with 2 exceptions",
-                        "4 with it, plus up to 550\n  that pull consumers have not committed, and not counting the other",
-                        "Not covered: =Late. 1,002 groups: a, b\\u001b and 1,000 more.",
+                        "b: PROTECTED, with 3 things to fix",
+                        "4 with it, plus up to 550 that pull consumers have not committed, not counting the things to fix",
+                        "To fix: =Late. 1,002 groups: a, b\\u001b and 1,000 more.",
                         "Remedy: Commit.",
-                        "Not covered: POP. On m:1, s:1.",
+                        "To fix: POP. On m:1, s:1.",
                         "Remedy: Unset.");
         assertThat(command("check -o csv").out())
                 .contains(",memberVerdict,uncoveredKinds,uncoveredRepeats,uncovered,wouldBeProtected,")
@@ -95,10 +95,11 @@ class BrokersCheckTest {
     void theFigureIsQualifiedWithoutACount() {
         responds(broker(Verdict.PROTECTED, "reporting", 0));
         uncovered = List.of(new Uncovered("late-commits", "Late.", "Commit.", List.of("m:1"), List.of(), 1, -1));
-        assertThat(command("check").out())
-                .contains("4 with it, plus the\n  messages that pull consumers have not committed.", "Late. 1 group.");
+        assertThat(command("check").out().replaceAll("\\s+", " "))
+                .contains("4 with it, plus the messages that pull consumers have not committed.", "Late. 1 group.");
         uncovered = List.of(new Uncovered("old-node", "Old.", "Upgrade.", List.of(), List.of(), 0, -1));
-        assertThat(command("check").out()).contains("4 with it, not counting the\n  exceptions.");
+        assertThat(command("check").out().replaceAll("\\s+", " "))
+                .contains("4 with it, not counting the things to fix.");
     }
 
     @Test
@@ -133,6 +134,7 @@ class BrokersCheckTest {
     void listDoesNotAskForTheJarThatASlaveAlreadyHas() {
         node.lists();
         responds(broker(Verdict.UNKNOWN, "reporting", 0));
-        assertThat(command("list").err()).contains("b: Cause. Fix.").doesNotContain("Copy");
+        assertThat(command("list").rows()).contains("b UNKNOWN - -", "b: Cause.", "Remedy: Fix.");
+        assertThat(command("list").err()).isEmpty();
     }
 }

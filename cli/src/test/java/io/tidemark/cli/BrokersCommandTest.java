@@ -102,7 +102,7 @@ class BrokersCommandTest {
 
         assertThat(result.exitCode()).isZero();
         assertThat(result.out()).isEqualTo("[]\n");
-        assertThat(result.err()).contains("No broker has attached", "tidemarkServers=");
+        assertThat(result.err()).contains("No broker reports yet", "tidemarkServers=", "tidemarkMode=observe");
     }
 
     @Test

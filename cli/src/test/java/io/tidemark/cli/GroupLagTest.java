@@ -134,7 +134,11 @@ class GroupLagTest {
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());
 
         assertThat(node.run("groups describe billing").err())
-                .contains("is OK, but dead letters", "200 messages, lately 40 per minute", "orders queue 2 (lag 20)")
+                .contains(
+                        "is OK, but dead letters",
+                        "200 messages in total",
+                        "40 messages per minute",
+                        "orders queue 2 (lag 20)")
                 .contains("12.5 in, 250 out. At these rates, it catches up in 1m30s.");
     }
 

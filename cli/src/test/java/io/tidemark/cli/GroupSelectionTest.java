@@ -105,6 +105,10 @@ class GroupSelectionTest {
     @CsvSource({
         "offsets reset --match test-2 --idle 2m -t orders --all-brokers --shift 1 --execute, 5, Left out",
         "groups delete --match none* --execute, 5, no group matches",
+        "groups delete --match b*|t* --execute, 5, separate them with commas",
+        "groups delete --idle 1M --execute, 2, minutes or months",
+        "offsets reset -g billing -t orders --as-of 1M --execute, 2, minutes or months",
+        "offsets reset -g billing -t orders --by-duration 1M2d --execute, 2, minutes or months",
         "groups delete --execute, 2, expected either GROUP",
         "groups delete billing --idle 1d --execute, 2, expected either GROUP",
         "groups delete --match test-.* --execute, 2, is not a pattern",
@@ -127,5 +131,32 @@ class GroupSelectionTest {
                 CommandRun.run(Map.of("TIDEMARK_SERVERS", String.format(form, node.address())), "groups list");
 
         assertThat(result.exitCode()).as(result.err()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1H30M, 1h30m", "PT1M, 1m", "1M30S, 1m30s", "1MIN, 1m"})
+    void thePlanSaysHowItHasReadTheIdleTime(String typed, String read) {
+        assertThat(node.run("groups delete --idle " + typed).err()).contains("has moved for " + read + ".");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--idle 20s", "--match b*"})
+    void aGroupThatKeepsCommittingTheSameOffsetDirectlyIsRunning(String selection) {
+        GroupLagSummary direct = new GroupLagSummary(
+                "billing",
+                1,
+                2,
+                2,
+                1_000,
+                System.currentTimeMillis(),
+                GroupStatus.IDLE,
+                null,
+                null,
+                2,
+                LagSeries.EMPTY);
+        node.serves(
+                RequestCode.LIST_GROUP_LAG, request -> new GroupLagListBody(List.of(direct), Map.of(), "").encode());
+        assertThat(node.run("groups delete --execute " + selection).err()).contains("Left out", "1 group (billing)");
+        assertThat(node.size()).isEqualTo(8);
     }
 }

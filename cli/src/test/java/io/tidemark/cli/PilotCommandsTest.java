@@ -92,8 +92,8 @@ class PilotCommandsTest {
                 .contains(
                         "-b: NOT COVERED",
                         "broker-a: OBSERVING",
-                        "In the last 2h, a restart would have repeated a mean of 400 messages and a peak of 815",
-                        "Risk: Only one node is listed.",
+                        "In the last 2h, a restart would have repeated, on average: If all consumers restart: 400 messages without Tidemark (peak 815)",
+                        "To fix: Only one node is listed.",
                         "PLUG-IN ROCKETMQ BEHIND");
     }
 
@@ -112,12 +112,11 @@ class PilotCommandsTest {
         assertThat(report.exitCode()).isZero();
         assertThat(report.rows())
                 .contains(
-                        "-b NOT COVERED - - - - -",
-                        "broker-a OBSERVING 400 815 1 4 2h",
+                        "-b NOT COVERED - - - - - -",
+                        "broker-a OBSERVING restart 400 1 815 - 2h",
                         "billing broker-a 390 805",
-                        "broker-a, caches: They keep their own offsets. Cluster them.");
-        assertThat(report.out()).contains("Covered: 1 of 2 brokers", "in the last 2h");
-        assertThat(report.err()).contains("failovers are left out");
+                        "broker-a: They keep their own offsets. 1 group: caches.");
+        assertThat(report.out()).contains("failovers are left out", "Switch to the full mode");
         assertThat(node.run("brokers report -o json").out()).contains("\"periodMillis\":7200000", "\"covered\":false");
     }
 
@@ -130,8 +129,7 @@ class PilotCommandsTest {
             CommandRun report = CommandRun.run(
                     Map.of("TIDEMARK_SERVERS", restarted.address() + "," + node.address()), "brokers report");
 
-            assertThat(report.rows()).contains("broker-a OBSERVING 400 815 1 4 2h");
-            assertThat(report.out()).contains("That is less than a day");
+            assertThat(report.rows()).contains("broker-a OBSERVING restart 400 1 815 - 2h");
         }
     }
 

@@ -54,7 +54,9 @@ public final class BrokerQueues implements AutoCloseable {
     /** The topics of a RocketMQ 4 broker, which can only send all of them. Null until they are needed. */
     private volatile @Nullable Map<String, TopicConfig> allTopics;
 
-    record TopicConfig(int readQueueNums) {}
+    record TopicConfig(int readQueueNums, @Nullable Map<String, String> attributes) {
+        static final TopicConfig NONE = new TopicConfig(0, null);
+    }
 
     record TopicTable(@Nullable Map<String, TopicConfig> topicConfigTable) {}
 
@@ -80,16 +82,25 @@ public final class BrokerQueues implements AutoCloseable {
      * only once per connection.
      */
     public int readableQueues(String topic) throws TidemarkException {
+        return config(topic).readQueueNums();
+    }
+
+    /** Consumers read a compacted topic from a log of its own, which does not expire. The broker's bounds and searches ignore it. */
+    private boolean isCompacted(String topic) throws TidemarkException {
+        Map<String, String> attributes = config(topic).attributes();
+        return attributes != null && "COMPACTION".equals(attributes.get("cleanup.policy"));
+    }
+
+    private TopicConfig config(String topic) throws TidemarkException {
         if (topic.startsWith(LIGHT_TOPIC)) {
-            return 1;
+            return new TopicConfig(1, null);
         }
         Map<String, TopicConfig> topics = allTopics;
         if (topics == null) {
-            Optional<Integer> queues = connection.ask(
-                    Request.read(GET_TOPIC_CONFIG, ExtFields.of(FieldName.TOPIC, topic)),
-                    BrokerQueues::readableQueuesIn);
-            if (queues.isPresent()) {
-                return queues.get();
+            Optional<TopicConfig> config = connection.ask(
+                    Request.read(GET_TOPIC_CONFIG, ExtFields.of(FieldName.TOPIC, topic)), BrokerQueues::configIn);
+            if (config.isPresent()) {
+                return config.get();
             }
             topics = connection.ask(
                     Request.read(GET_ALL_TOPIC_CONFIG, ExtFields.EMPTY),
@@ -99,23 +110,23 @@ public final class BrokerQueues implements AutoCloseable {
                             Map.of()));
             allTopics = topics;
         }
-        return topics.getOrDefault(topic, new TopicConfig(0)).readQueueNums();
+        return topics.getOrDefault(topic, TopicConfig.NONE);
     }
 
     /** Returns empty if the broker does not support the request. */
-    private static Optional<Integer> readableQueuesIn(NodeResponse response) throws TidemarkException {
+    private static Optional<TopicConfig> configIn(NodeResponse response) throws TidemarkException {
         if (response.is(ErrorKind.UNSUPPORTED)) {
             return Optional.empty();
         } else if (response.hasCode(ResponseCode.TOPIC_NOT_EXIST)) {
-            return Optional.of(0);
+            return Optional.of(TopicConfig.NONE);
         }
-        return Optional.of(JsonBody.decode(response.body(), TopicConfig.class, "not a topic's configuration")
-                .readQueueNums());
+        return Optional.of(JsonBody.decode(response.body(), TopicConfig.class, "not a topic's configuration"));
     }
 
-    /** Returns the offset of the oldest message that the broker keeps. */
+    /** Returns the offset of the oldest message that the broker keeps; 0 for a compacted topic. */
     public long start(String topic, int queueId) throws TidemarkException {
-        return offset(GET_MIN_OFFSET, queue(topic, queueId));
+        long start = offset(GET_MIN_OFFSET, queue(topic, queueId));
+        return start > 0 && isCompacted(topic) ? 0 : start;
     }
 
     /** Returns the offset after the newest message. */
@@ -131,7 +142,7 @@ public final class BrokerQueues implements AutoCloseable {
         boolean findsNearest = search(topic, queueId, Long.MAX_VALUE) < end;
         long found = search(topic, queueId, findsNearest ? Math.max(0, millis - 1) : millis);
         // A search of a queue whose messages have all expired returns 0.
-        found = Math.max(found, start(topic, queueId));
+        found = found > offset(GET_MIN_OFFSET, queue(topic, queueId)) ? found : start(topic, queueId);
         return findsNearest ? skipEarlier(topic, queueId, found, end, millis) : found;
     }
 

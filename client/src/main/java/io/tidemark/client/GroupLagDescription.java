@@ -14,6 +14,9 @@ public sealed interface GroupLagDescription permits Results.GroupPositions {
     /** Returns the queues that have messages but no offset of the group, at most 10,000. Each has the offset -1. */
     List<PositionLag> queuesWithoutOffset();
 
+    /** Returns what to do about the group; nothing if it needs no attention. */
+    List<NextStep> nextSteps();
+
     /** Returns the revision of the first page; later pages of a large group may be newer. */
     long revision();
 

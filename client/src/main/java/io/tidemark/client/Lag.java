@@ -11,6 +11,7 @@ import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.LagOrder;
 import io.tidemark.core.protocol.lag.LagPaging;
+import io.tidemark.core.report.GroupAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Lag {
 
-    private record Page(GroupLagDescription description, String next) {}
+    private record Page(PageResponseHeader header, GroupLagBody body) {}
 
     private final Calls calls;
     private final AdmissionControl admission;
@@ -68,7 +69,7 @@ public final class Lag {
 
     /** As {@link #group(String)}, with the given options. */
     public Optional<GroupLagDescription> group(String name, ReadOptions how) throws TidemarkException {
-        List<GroupLagDescription> pages = new ArrayList<>();
+        List<Page> pages = new ArrayList<>();
         String after = "";
         do {
             LagPaging paging = new LagPaging(null, LagOrder.NAME, after, LagPaging.MAX_MOST);
@@ -78,31 +79,29 @@ public final class Lag {
             if (page.isEmpty()) {
                 return Optional.empty();
             }
-            pages.add(page.get().description());
-            after = page.get().next();
+            pages.add(page.get());
+            after = page.get().body().next();
         } while (!after.isEmpty());
+        List<GroupLagBody> bodies = pages.stream().map(Page::body).toList();
+        GroupLagBody first = bodies.get(0);
         return Optional.of(new Results.GroupPositions(
-                pages.get(0).group(),
-                pages.stream().flatMap(page -> page.positions().stream()).toList(),
-                pages.get(0).queuesWithoutOffset(),
-                pages.get(0).revision(),
-                pages.stream().anyMatch(GroupLagDescription::stale)));
+                summary(first.summary()),
+                bodies.stream()
+                        .flatMap(body -> positions(body, body.positions()).stream())
+                        .toList(),
+                positions(first, first.queuesWithoutOffset()),
+                GroupAdvice.of(bodies, "").stream()
+                        .map(step -> new NextStep(step.text(), step.command()))
+                        .toList(),
+                pages.get(0).header().revision(),
+                pages.stream().anyMatch(page -> page.header().stale())));
     }
 
     private static Optional<Page> page(NodeResponse response) throws TidemarkException {
         if (response.is(ErrorKind.NOT_FOUND) || response.is(ErrorKind.STALE_NOT_FOUND)) {
             return Optional.empty();
         }
-        PageResponseHeader header = PageResponseHeader.from(response.fields());
-        GroupLagBody body = GroupLagBody.decode(response.body());
-        return Optional.of(new Page(
-                new Results.GroupPositions(
-                        summary(body.summary()),
-                        positions(body, body.positions()),
-                        positions(body, body.queuesWithoutOffset()),
-                        header.revision(),
-                        header.stale()),
-                body.next()));
+        return Optional.of(new Page(PageResponseHeader.from(response.fields()), GroupLagBody.decode(response.body())));
     }
 
     private static List<PositionLag> positions(GroupLagBody body, List<GroupLagBody.Position> listed) {

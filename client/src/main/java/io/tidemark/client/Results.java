@@ -116,6 +116,7 @@ final class Results {
             GroupLag group,
             List<PositionLag> positions,
             List<PositionLag> queuesWithoutOffset,
+            List<NextStep> nextSteps,
             long revision,
             boolean stale)
             implements GroupLagDescription {}

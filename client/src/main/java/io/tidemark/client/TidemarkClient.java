@@ -6,7 +6,10 @@ import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AuthorHeader;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
+import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import java.security.SecureRandom;
@@ -499,6 +502,16 @@ public final class TidemarkClient implements AutoCloseable {
     /** As {@link #checkBrokers}, with the progress that each verdict does not cover. */
     public List<BrokerCheck> checkBrokerCoverage() throws TidemarkException {
         return admission.await(calls.checkBrokerCoverage());
+    }
+
+    /**
+     * Returns the verdicts with the node's report on them, as the JSON of docs/reference/verdict-protocol.md in UTF-8. A node before 0.6.0
+     * leaves the report out.
+     */
+    public byte[] reportOnBrokers(boolean withFailovers) throws TidemarkException {
+        Request request = Request.read(
+                RequestCode.CHECK_BROKERS, ExtFields.of(FieldName.REPORT, withFailovers ? "failovers" : "state"));
+        return admission.await(calls.page(request, NodeResponse::body, ReadOptions.linearizable()));
     }
 
     /** As {@link #checkBrokerCoverage}, without blocking. */

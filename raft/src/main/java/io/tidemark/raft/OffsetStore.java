@@ -120,6 +120,16 @@ public interface OffsetStore {
     /** Returns the claims in this node's table, ordered by broker name. They can be stale. Never blocks. */
     List<Claim> claims();
 
+    /** Returns the time on which most nodes agree, in milliseconds since the epoch. Compare the times of entries with this. */
+    default long nowMillis() {
+        return System.currentTimeMillis();
+    }
+
+    /** Returns when an operator last changed the positions of a broker that has a claim, or 0 if this node does not know. */
+    default long operatedMillis(String broker) {
+        return 0;
+    }
+
     /** Saves a snapshot on this node and publishes it as consumerOffset.json, without waiting for the next interval. */
     void saveSnapshot(SnapshotListener listener);
 

@@ -305,6 +305,16 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     @Override
+    public long nowMillis() {
+        return parts.peers.clock().nowMillis();
+    }
+
+    @Override
+    public long operatedMillis(String broker) {
+        return parts.effects.operatedMillis(broker);
+    }
+
+    @Override
     public List<Claim> claims() {
         return table.claims();
     }

@@ -26,6 +26,7 @@ import io.tidemark.raft.cluster.PeerDirectory;
 import io.tidemark.raft.cluster.StalledFollowers;
 import io.tidemark.raft.forward.CommitForwarder;
 import io.tidemark.raft.forward.ForwardedCommitReceiver;
+import io.tidemark.raft.history.store.MisdatedTimes;
 import io.tidemark.raft.history.store.NodeHistory;
 import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.EstablishedIdentity;
@@ -110,6 +111,7 @@ final class StoreAssembly {
     final NodeAdministration administration;
     final NodeSnapshots snapshots;
     final NodeHistory history;
+    final EntryEffects effects;
     final OffsetStateMachine stateMachine;
 
     /** The rejection of a write while the log's disk is nearly full. */
@@ -208,8 +210,7 @@ final class StoreAssembly {
                         new SmallRead<>(FormatLevel.HISTORY, OffsetView::summary, listener, reads.deadlineFromNow())),
                 channels,
                 host.troubles()));
-        EntryEffects effects =
-                new EntryEffects(table, watches, groupWatches, feeds, feedWatches, brokerFeeds, history.recorder());
+        effects = new EntryEffects(table, watches, groupWatches, feeds, feedWatches, brokerFeeds, history.recorder());
         stateMachine = new OffsetStateMachine(table, leadership, snapshots, effects, faults);
     }
 
@@ -235,7 +236,7 @@ final class StoreAssembly {
                         settings.batchCommitsMax(),
                         tableCapacity,
                         table,
-                        System::currentTimeMillis,
+                        peers.clock()::nowMillis,
                         diskSpace::logDiskLow,
                         logDiskFull),
                 new OwnLogRoute(replica.node(), executor("tidemark-failed-proposals")),
@@ -275,6 +276,9 @@ final class StoreAssembly {
         batcher.start();
         reads.start();
         connections.start();
+        MisdatedTimes misdated =
+                new MisdatedTimes(directory.misdatedFile(), table, peers.clock()::nowMillis, host.troubles());
+        history.exclude(misdated);
         history.start();
 
         storage.tables().forget();
@@ -287,7 +291,7 @@ final class StoreAssembly {
                         () -> nodeIdentity.standing(identity, members.addresses()),
                         addressRecord,
                         host.troubles()))
-                .start();
+                .start(misdated::check, () -> nodeIdentity.checkSplit(identity, members.addresses()));
         resources
                 .add(new LogStallWatch(
                         snapshots.serviceFactory()::logWriteInFlight,
@@ -312,6 +316,7 @@ final class StoreAssembly {
                                 groupId,
                                 electionTimer.lacksTimer(),
                                 table.summary().formatLevel())
+                        .withClock(System.currentTimeMillis())
                         .withLastAddress(
                                 addressRecord.last().map(Object::toString).orElse(""))));
     }
@@ -345,6 +350,7 @@ final class StoreAssembly {
 
     private List<String> warnings() {
         List<String> lines = new ArrayList<>(host.troubles().lines());
+        peers.clock().warning().ifPresent(lines::add);
         if (diskSpace.logDiskLow()) {
             lines.add(logDiskFull.remark());
         }

@@ -24,6 +24,7 @@ import io.tidemark.server.remoting.RemotingListener;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.settings.ServerSettings;
 import io.tidemark.server.settings.SettingsException;
+import io.tidemark.server.verdict.GainFile;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
@@ -142,7 +143,11 @@ final class NodeProcess {
                                 PageResources.all(),
                                 HealthResources.of(store, health),
                                 metrics.resources(store, access),
-                                ApiResources.of(store, listener.localRequests(), settings.shown())),
+                                ApiResources.of(
+                                        store,
+                                        listener.localRequests(),
+                                        settings.shown(),
+                                        new BrokerNames(settings.brokerName()).told(""))),
                         settings.httpAuthentication()
                                 ? HttpAuthentication.byAccounts(listener.localRequests())
                                 : HttpAuthentication.OFF,
@@ -158,6 +163,7 @@ final class NodeProcess {
                     listener.address(),
                     http.address());
             OpenPorts.warnings(settings, access.servesUnauthenticated()).forEach(LOG::warn);
+            settings.meteredGroups().warnings().forEach(LOG::warn);
             metrics.watch(store, health::isReady, listener::connections);
             metrics.watchBrokers(store, new BrokerNames(settings.brokerName()));
             metrics.watchGroups(lag);
@@ -175,6 +181,8 @@ final class NodeProcess {
                     store.bootstrap());
             OpenStore open = openStore(settings, host);
             LOG.info("node={} is open", settings.store().nodeId());
+            GainFile gain = new GainFile(settings.store().rootDir(), listener.brokerMembers());
+            logWriter.every(15, gain::save);
             open.peers().ifPresent(lag::start);
             open.peers().ifPresent(listener.brokerMembers()::start);
             startServing(open.store(), store, settings.brokerName());
@@ -184,6 +192,7 @@ final class NodeProcess {
             health.stopping();
             listener.stopAccepting();
             close(open);
+            gain.save();
             return code;
         } finally {
             timer.shutdownNow();

@@ -198,6 +198,16 @@ final class StartingStore implements OffsetStore {
     }
 
     @Override
+    public long nowMillis() {
+        return current.nowMillis();
+    }
+
+    @Override
+    public long operatedMillis(String broker) {
+        return current.operatedMillis(broker);
+    }
+
+    @Override
     public List<Claim> claims() {
         return current.claims();
     }

@@ -188,7 +188,8 @@ public final class Installation {
                 after,
                 resets.usesServerSide() ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.SENT,
                 change));
-        LagTracker lag = new LagTracker(table::rows, queues, sent, System::nanoTime, System::currentTimeMillis);
+        LagTracker lag = new LagTracker(
+                table::rows, queues, sent, replicator::record, System::nanoTime, System::currentTimeMillis);
         SavedMessages saved = new SavedMessages(settings.observes(), broker::address, replicator::record, logger);
         SurvivorHooks survivors = mechanisms.isOn(Mechanism.SURVIVORS)
                 ? new SurvivorHooks(

@@ -6,6 +6,7 @@ import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.offsets.RocketMqFiles;
 import io.tidemark.broker.host.offsets.StockOffsetTable;
 import io.tidemark.broker.host.progress.FailedWrites;
+import io.tidemark.broker.host.progress.OwnWrites;
 import io.tidemark.broker.host.progress.PopCommitter;
 import io.tidemark.broker.host.progress.PopRetries;
 import io.tidemark.broker.host.progress.RocketMqDelayLevels;
@@ -49,6 +50,7 @@ final class RocketMqBroker implements Broker {
     private final DelayLevels delayLevels;
     private final List<OwnService> ownServices = new ArrayList<>();
     private final FailedWrites failedWrites;
+    private final OwnWrites ownWrites = new OwnWrites(this);
     private final RocketMqCatalog catalog;
     private final boolean controllerMode;
     private final boolean slaveMayAct;
@@ -106,6 +108,7 @@ final class RocketMqBroker implements Broker {
         this.endAtStart = dledger == null ? log.end() : -1;
         this.failedWrites = new FailedWrites(controller, log.store());
         this.catalog = new RocketMqCatalog(controller, offsets, log);
+        log.store().getDispatcherList().addLast(ownWrites);
         ownServices.add(new TransactionChecks(offsets, log));
         if (mechanisms.isOn(Mechanism.POP_RETRIES)) {
             ownServices.addAll(PopRetries.install(controller, this, log.writeBarrier()));
@@ -124,6 +127,7 @@ final class RocketMqBroker implements Broker {
     public Role role() {
         Role role = readRole();
         failedWrites.follow(role);
+        ownWrites.follow(role);
         catalog.follow(role);
         if (rejoin != null) {
             rejoin.follow(role, System.nanoTime());
@@ -253,6 +257,16 @@ final class RocketMqBroker implements Broker {
     @Override
     public List<OwnService> ownServices() {
         return ownServices;
+    }
+
+    @Override
+    public long ownRepeats() {
+        return ownWrites.uncopied();
+    }
+
+    @Override
+    public boolean pops(String group) {
+        return ownWrites.pops(group);
     }
 
     @Override

@@ -56,7 +56,7 @@ final class UnsupportedMember implements Coverage {
     /** A slave reports no role, because the nodes would take one without a known connection for disconnected. */
     private static Forecast forecast(BrokerController controller) {
         Role role = controller.getBrokerConfig().getBrokerId() == 0 ? Role.master(0) : Role.STARTING;
-        long none = Forecast.NO_FIGURE;
+
         return new Forecast(
                 Forecast.Outcome.UNKNOWN,
                 "",
@@ -64,11 +64,9 @@ final class UnsupportedMember implements Coverage {
                 "",
                 role.label(),
                 0,
-                none,
-                none,
-                none,
-                Collections.emptyList(),
-                Collections.emptyMap());
+                Forecast.NO_FIGURE,
+                null,
+                Collections.emptyList());
     }
 
     @Override

@@ -60,7 +60,13 @@ final class Backlog {
     /** When {@link #client} last showed that it has the queue. */
     private long clientAt;
 
+    /** From when on {@link #client} has had the queue for long enough to be blocked. */
+    private long settledAt = Long.MIN_VALUE;
+
     private boolean locked;
+
+    /** Whether connected consumers wait for the lock of one that has no connection. */
+    private boolean hasStaleLock;
 
     /** The offset whose store time is {@link #storeMillis}. */
     private long dated = -1;
@@ -152,6 +158,8 @@ final class Backlog {
     boolean isBlocked(long pulledTo, boolean pushes, long now) {
         pulled = Math.min(pulledTo, end);
         return (pushes || locked)
+                && !hasStaleLock
+                && now >= settledAt
                 && client != null
                 && now - clientAt < CLIENT_MILLIS
                 && candidate == offset
@@ -195,6 +203,8 @@ final class Backlog {
         Object last = own == null ? anyQueue : own;
         QueueClient holder = isStanding() ? queues.lockHolder(row.topic(), row.group(), queueId) : null;
         locked = holder != null;
+        hasStaleLock = holder != null && holder.address.isEmpty() && queues.consumers(row.group()) > 0;
+        QueueClient before = client;
         clientAt = locked || last != null ? now : clientAt;
         if (holder != null) {
             // A lock outlives its holder's connection, and with that the address.
@@ -202,6 +212,13 @@ final class Backlog {
         } else if (last != null) {
             client = queues.client(row.group(), last);
         }
+        if (before != null && client != null && !before.id.equals(client.id)) {
+            settledAt = now + BLOCKED_MILLIS;
+        }
+    }
+
+    boolean hasStaleLock() {
+        return hasStaleLock;
     }
 
     @Nullable

@@ -36,6 +36,7 @@ public final class LagTracker {
 
     private final Supplier<Map<String, ? extends Map<Integer, Long>>> table;
     private final Queues queues;
+    private final FilterEvents filterEvents;
     private final SentResets resets;
     private final LongSupplier nanoClock;
     private final LongSupplier wallMillis;
@@ -50,10 +51,12 @@ public final class LagTracker {
             Supplier<Map<String, ? extends Map<Integer, Long>>> table,
             Queues queues,
             SentResets resets,
+            BiConsumer<String, String> history,
             LongSupplier nanoClock,
             LongSupplier wallMillis) {
         this.table = table;
         this.queues = queues;
+        this.filterEvents = new FilterEvents(history);
         this.resets = resets;
         this.nanoClock = nanoClock;
         this.wallMillis = wallMillis;
@@ -175,13 +178,16 @@ public final class LagTracker {
 
     /** The broker filters by the last heartbeat's expression, and each consumer by its own, so neither loss leaves any lag. */
     private void addFiltersTo(QueueReport report) {
+        Map<String, Set<String>> mixed = new HashMap<>();
         subscriptions.forEach((group, ofGroup) -> {
             for (String topic : ofGroup.topics()) {
                 if (ofGroup.filters(topic).size() > 1 && queues.readable(topic) > 0) {
-                    report.filters(RowNames.of(topic, group), ofGroup.filters(topic));
+                    mixed.put(RowNames.of(topic, group), ofGroup.filters(topic));
                 }
             }
         });
+        mixed.forEach(report::filters);
+        filterEvents.update(mixed);
     }
 
     /** Returns what keeps a row's group from reading its topic, or null if nothing is known to. */

@@ -345,6 +345,8 @@ final class TrackedRow {
             WaitingReset reset = resets.get(queueId);
             if (ofTopic != null) {
                 causes.put(queueId, ofTopic);
+            } else if (backlog.hasStaleLock()) {
+                causes.put(queueId, QueueCause.STALE_LOCK);
             } else if (reset != null && reset.isAt(offsets[queueId]) && !lostResets.contains(queueId)) {
                 causes.put(queueId, QueueCause.RESET_WAITING);
             } else if (offsetsAreDue && offsets[queueId] < 0 && backlog.waitingMillis(now) >= FIRST_OFFSET_MILLIS) {

@@ -117,16 +117,18 @@ public final class Replicator {
 
     /** Returns the offset that a query gets in place of the one in the broker's table, or null. */
     public @Nullable Long offsetToServe(String row, int queueId) {
+        Term current = term;
+        current.starting(row, queueId);
         if (observes()) {
             return null;
         }
-        Term current = term;
         current.serving();
         return current.served.get(row, queueId);
     }
 
     /** Prepares a row for a POP request, which reads its offsets from the broker's table. */
     public void beforePop(String row) {
+        context.store.avoided.popped(RowNames.topic(row), RowNames.group(row));
         if (!observes()) {
             term.beforePop(row);
         }
@@ -144,6 +146,7 @@ public final class Replicator {
      */
     public void committed(String row, int queueId, @Nullable CommitListener listener) {
         term.committed(row, queueId);
+        context.store.avoided.committed(row, queueId);
         context.store.touched.add(row, queueId);
         if (listener != null && !RowNames.isStorable(row)) {
             listener.notStorable();
@@ -252,7 +255,7 @@ public final class Replicator {
             current = term;
             itsRole = role;
         }
-        Rehearsal rehearsal = new Rehearsal(context.store.log, term.status.skippedGroups);
+        Rehearsal rehearsal = new Rehearsal(context.store.broker, term.status.skippedGroups);
         if (hasFailed() || linkFailed) {
             rehearsal.add(Risk.FAILED);
         } else if (context.store.record.isFailing()) {
@@ -324,6 +327,11 @@ public final class Replicator {
             term.advanceMark();
         }
         Status.State state = state();
+        String avoided = context.store.avoided.takeRecord(
+                state == Status.State.ATTACHED, state == Status.State.SLAVE, context.store.broker::address, nanos);
+        if (avoided != null) {
+            record("resumed", avoided);
+        }
         // A slave has the same state with and without Tidemark.
         boolean contactChanged = state == Status.State.SLAVE
                 && cause().isEmpty() == reportedCause
@@ -341,6 +349,7 @@ public final class Replicator {
         replaceTerm(new StartingTerm(context, standby, false));
         if (!role.equals(Role.STARTING)) {
             context.store.touched.restart();
+            context.store.avoided.restart();
             context.inbox.resetsInFlight.clear();
             context.inbox.commits.take().waiters.forEach(waiter -> waiter.fail("the broker's role changed"));
         }

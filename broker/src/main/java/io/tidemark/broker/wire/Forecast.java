@@ -1,7 +1,7 @@
 package io.tidemark.broker.wire;
 
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** What one member of a broker expects: a slave of its promotion, and a master of its restart. Immutable. */
 public final class Forecast {
@@ -26,15 +26,10 @@ public final class Forecast {
     public final long token;
     /** For how long a slave's standby state has lacked a change that Tidemark has. */
     public final long behindMillis;
-    /** The messages that newly started consumers would repeat from the member's own offsets. */
-    public final long repeatsWithout;
-    /** The same in full mode. */
-    public final long repeatsWith;
+    /** Null if the member has not compared its table. */
+    public final @Nullable RepeatCount repeats;
     /** Some of the groups that have positions which Tidemark cannot store. */
     public final List<String> skippedGroups;
-
-    /** The shares of {@link #repeatsWithout}, by group. */
-    public final Map<String, Long> repeatsByGroup;
 
     public Forecast(
             Outcome outcome,
@@ -44,10 +39,8 @@ public final class Forecast {
             String role,
             long token,
             long behindMillis,
-            long repeatsWithout,
-            long repeatsWith,
-            List<String> skippedGroups,
-            Map<String, Long> repeatsByGroup) {
+            @Nullable RepeatCount repeats,
+            List<String> skippedGroups) {
         this.outcome = outcome;
         this.kind = kind;
         this.cause = cause;
@@ -55,25 +48,13 @@ public final class Forecast {
         this.role = role;
         this.token = token;
         this.behindMillis = behindMillis;
-        this.repeatsWithout = repeatsWithout;
-        this.repeatsWith = repeatsWith;
+        this.repeats = repeats;
         this.skippedGroups = skippedGroups;
-        this.repeatsByGroup = repeatsByGroup;
     }
 
     /** Returns this forecast with a cause that takes precedence. */
     public Forecast unprotected(String kind, String cause, String remedy) {
         return new Forecast(
-                Outcome.UNPROTECTED,
-                kind,
-                cause,
-                remedy,
-                role,
-                token,
-                behindMillis,
-                repeatsWithout,
-                repeatsWith,
-                skippedGroups,
-                repeatsByGroup);
+                Outcome.UNPROTECTED, kind, cause, remedy, role, token, behindMillis, repeats, skippedGroups);
     }
 }

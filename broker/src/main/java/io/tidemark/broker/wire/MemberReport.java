@@ -2,6 +2,7 @@ package io.tidemark.broker.wire;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -90,13 +91,18 @@ public final class MemberReport {
         });
         out.varint(uncovered.size() + 1);
         uncovered.forEach(this::write);
-        if (out.size() <= BYTES_BEFORE_EXTRAS_MAX && (!forecast.repeatsByGroup.isEmpty() || !neighbours.isEmpty())) {
-            writeTopGroups(forecast.repeatsByGroup);
+        RepeatCount repeats = forecast.repeats;
+        if (out.size() <= BYTES_BEFORE_EXTRAS_MAX && (repeats != null || !neighbours.isEmpty())) {
+            writeTopGroups(repeats == null ? Collections.emptyMap() : repeats.byGroup);
             out.varint(neighbours.size());
             neighbours.forEach((broker, isRetired) -> {
                 name(broker);
                 out.varint(isRetired ? 1 : 0);
             });
+            if (repeats != null) {
+                out.varint(repeats.runningWithout);
+                out.varint(repeats.runningWith);
+            }
         }
     }
 
@@ -138,8 +144,8 @@ public final class MemberReport {
         name(forecast.role);
         out.varint(forecast.token);
         out.varint(Math.max(0, forecast.behindMillis + 1));
-        out.varint(Math.max(0, forecast.repeatsWithout + 1));
-        out.varint(Math.max(0, forecast.repeatsWith + 1));
+        out.varint(forecast.repeats == null ? 0 : forecast.repeats.without + 1);
+        out.varint(forecast.repeats == null ? 0 : forecast.repeats.with + 1);
         list(forecast.skippedGroups, this::name);
     }
 

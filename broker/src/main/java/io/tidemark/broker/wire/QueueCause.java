@@ -12,7 +12,8 @@ public enum QueueCause {
     PAUSED(9),
     READ_FORBIDDEN(10),
     BROADCASTING(11),
-    RESET_LOST(12);
+    RESET_LOST(12),
+    STALE_LOCK(13);
 
     /** The number in a queue report. */
     final int code;

@@ -30,6 +30,7 @@ class LagTrackerTest {
             () -> table,
             queues,
             new SentResets(() -> table, true, () -> 0),
+            (kind, text) -> {},
             () -> millis * 1_000_000,
             () -> WALL_MILLIS);
 

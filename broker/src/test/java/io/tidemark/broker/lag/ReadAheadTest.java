@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.wire.QueueClient;
 import io.tidemark.core.protocol.lag.QueueDetails.Read;
 import io.tidemark.core.protocol.lag.QueueReportBody;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,9 +21,15 @@ class ReadAheadTest {
 
     private final Map<String, Map<Integer, Long>> table = new HashMap<>(Map.of(ROW, Map.of(0, 0L)));
     private final FakeQueues queues = new FakeQueues();
+    private final List<String> history = new ArrayList<>();
     private long seconds;
     private final LagTracker tracker = new LagTracker(
-            () -> table, queues, new SentResets(() -> table, true, () -> 0), () -> seconds * 1_000_000_000, () -> 0);
+            () -> table,
+            queues,
+            new SentResets(() -> table, true, () -> 0),
+            (kind, text) -> history.add(text),
+            () -> seconds * 1_000_000_000,
+            () -> 0);
 
     private QueueReportBody report = new QueueReportBody(false, Map.of(), Map.of());
     private long longestWaitMillis;
@@ -125,5 +133,37 @@ class ReadAheadTest {
         run(35, 5, 0);
 
         assertThat(reads()).isEmpty();
+    }
+
+    @Test
+    void theLockOfAKilledConsumerIsNamedAndItsMessageIsNotBlamed() {
+        consumer(Subscriber.Style.PUSH);
+        queues.consumers = 1;
+        queues.lockHolder = new QueueClient("killed", "");
+        run(35, 5, 0);
+        assertThat(reads()).isEmpty();
+        assertThat(Objects.requireNonNull(report.details()).causes().get(ROW))
+                .extracting("code")
+                .containsExactly(13L);
+
+        queues.lockHolder = new QueueClient("c", "address");
+        run(5, 5, 0);
+        assertThat(reads()).as("the successor has only just got the message").isEmpty();
+        run(20, 5, 0);
+        assertThat(reads()).hasSize(1);
+    }
+
+    @Test
+    void theHistoryGetsTheStartAndTheEndOfDifferentFilters() {
+        queues.subscribers = Stream.of("A", "A||B")
+                .map(filter -> new Subscriber(filter, Subscriber.Style.PUSH, Map.of("orders", filter), false))
+                .toList();
+        run(60, 5, 0);
+        queues.subscribers = queues.subscribers.subList(1, 2);
+        run(60, 5, 0);
+        assertThat(history)
+                .satisfiesExactly(
+                        start -> assertThat(start).endsWith("'A' and 'A||B' (group=billing)"),
+                        end -> assertThat(end).contains("no longer"));
     }
 }

@@ -32,6 +32,7 @@ class ReporterTest {
                     () -> Map.of("orders@billing", Map.of(0, 1L)),
                     queues,
                     new SentResets(Map::of, true, () -> 0),
+                    (kind, text) -> {},
                     () -> nanos,
                     () -> 0),
             tidemark,

@@ -7,6 +7,7 @@ import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.MemberReport.Identity;
 import io.tidemark.broker.wire.MemberSink;
 import io.tidemark.broker.wire.RejectedException;
+import io.tidemark.broker.wire.RepeatCount;
 import io.tidemark.broker.wire.Retirements;
 import io.tidemark.broker.wire.Uncovered;
 import io.tidemark.core.protocol.verdict.MemberReport;
@@ -101,10 +102,8 @@ class MemberReporterTest {
                 "master",
                 7,
                 -1,
-                -1,
-                -1,
-                List.of(),
-                Map.of("small", 1L, "large", 9L));
+                repeats(Map.of("small", 1L, "large", 9L)),
+                List.of());
         retiredFile = store.resolve("retired");
         reporter = new MemberReporter(
                 () -> "m:1",
@@ -168,10 +167,9 @@ class MemberReporterTest {
                                 "acting-master",
                                 most,
                                 most,
-                                most,
-                                most,
-                                Collections.nCopies(99, name),
-                                many.stream().collect(Collectors.toMap(group -> group, group -> most))),
+                                repeats(many.stream()
+                                        .collect(Collectors.toMap(group -> group, group -> most / many.size()))),
+                                Collections.nCopies(99, name)),
                         name,
                         Collections.nCopies(99, new io.tidemark.broker.wire.MemberReport.Peer(name, true, most)),
                         Stream.of(Gap.values())
@@ -231,5 +229,11 @@ class MemberReporterTest {
 
         assertThat(IntStream.range(0, 7).mapToObj(i -> neighbours.next()).flatMap(some -> some.keySet().stream()))
                 .containsAll(names);
+    }
+
+    private static RepeatCount repeats(Map<String, Long> byGroup) {
+        RepeatCount count = new RepeatCount();
+        byGroup.forEach((group, repeats) -> count.add(group, true, repeats, true));
+        return count;
     }
 }

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.wire.Forecast;
+import io.tidemark.broker.wire.RepeatCount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -51,7 +52,13 @@ class ForecastTest {
 
     private String forecast(Event.Target target) {
         Forecast forecast = plugin(target).forecast();
-        return "%s/%s %d:%d".formatted(forecast.outcome, forecast.kind, forecast.repeatsWithout, forecast.repeatsWith);
+        RepeatCount repeats = forecast.repeats;
+        return "%s/%s %d:%d"
+                .formatted(
+                        forecast.outcome,
+                        forecast.kind,
+                        repeats == null ? -1 : repeats.without,
+                        repeats == null ? -1 : repeats.with);
     }
 
     private String record() {
@@ -74,20 +81,27 @@ class ForecastTest {
     }
 
     @Test
-    void aPromotionAvoidsWhatTheSlaveHasForecast() {
+    void aPromotionAvoidsWhatTheSlaveHasForecastOnlyOnceAConsumerStarts() {
         consumeOn(CONTROLLER);
         assertThat(forecast(SLAVE)).isEqualTo("PROTECTED/ 120:0");
         play(CRASH.on(MASTER), PROMOTE.with(0), WAIT);
-        assertThat(record()).contains("(event=promotion from=a-0:10911 to=b-0:10911 avoided=120 outcome=protected ");
+        assertThat(record())
+                .contains("(event=promotion from=a-0:10911 to=b-0:10911 avoided=0 outcome=protected ")
+                .doesNotContain("repeats=");
+        play(CONSUME.with(20), CONSUME.with(10), WAIT);
+        assertThat(record()).endsWith("mode=full repeats=120)");
     }
 
     @Test
     void aRestartAtANewAddressAvoidsWhatTheMasterHasForecastAndItsDeliveries() {
         consumeOn(Setup.PLAIN);
         play(PRODUCE_DELAYED.with(7), PASS.with(15));
-        assertThat(forecast(MASTER)).isEqualTo("PROTECTED/ 120:0");
+        assertThat(forecast(MASTER)).isEqualTo("PROTECTED/ 127:0");
+        assertThat(plugin(MASTER).forecast().repeats)
+                .extracting("runningWithout")
+                .isEqualTo(7L);
         play(CRASH.on(MASTER), NEW_ADDRESS.on(MASTER), WAIT, START.on(MASTER), WAIT);
-        assertThat(record()).contains("(event=restart from=a-0:10911 to=a-1:10911 avoided=127 outcome=protected ");
+        assertThat(record()).contains("(event=restart from=a-0:10911 to=a-1:10911 avoided=7 outcome=protected ");
     }
 
     @Test

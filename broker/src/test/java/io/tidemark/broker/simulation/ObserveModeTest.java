@@ -56,8 +56,9 @@ class ObserveModeTest {
 
         assertThat(brokersOffset()).isEqualTo(20);
         assertThat(tidemark.offset(QUEUE)).isEqualTo(80);
+        play(CONSUME.with(20), PASS.with(55));
         assertThat(tidemark.observation)
-                .contains("saved 127 repeated messages (event=restart ", " outcome=observed consumed=120 delayed=7 ");
+                .contains("(event=restart ", " outcome=observed repeats=7 ", "mode=observe repeats=120)");
         assertThat(tidemark.notice()).isEmpty();
     }
 
@@ -74,9 +75,9 @@ class ObserveModeTest {
     void aLostFileCountsFromTheStartOfEachQueue() {
         consumeAndCrash(OBSERVE);
 
-        play(LOSE_FILE.with(1), STARTS, ATTACH);
+        play(LOSE_FILE.with(1), STARTS, CONSUME.with(20), ATTACH, PASS.with(55));
 
-        assertThat(tidemark.observation).contains("consumed=160 ");
+        assertThat(tidemark.observation).contains("repeats=160)");
     }
 
     @Test

@@ -111,8 +111,8 @@ final class Pledges {
                 own.role,
                 own.token,
                 lies ? 0 : own.behindMillis,
-                own.repeatsWithout,
-                own.repeatsWith,
+                own.repeats == null ? -1 : own.repeats.without,
+                own.repeats == null ? -1 : own.repeats.with,
                 own.skippedGroups);
         return Optional.of(new Verdicts.Heard(
                 new MemberReport(

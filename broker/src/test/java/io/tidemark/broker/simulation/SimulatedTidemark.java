@@ -239,7 +239,7 @@ final class SimulatedTidemark {
             }
             if (informational) {
                 reach(null);
-                observation = text;
+                observation = kind.equals("resumed") ? observation + "; " + text : text;
             } else if (!losesNotices) {
                 propose(new NoteBroker(BROKER, new Notice(kind, text, millis.getAsLong())));
                 broker.hasSentNotice = true;

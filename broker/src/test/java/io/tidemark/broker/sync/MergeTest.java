@@ -259,7 +259,7 @@ class MergeTest extends TermFixture {
     }
 
     private static String forecastKind(Running master) {
-        Rehearsal rehearsal = new Rehearsal(master.broker.log(), List.of());
+        Rehearsal rehearsal = new Rehearsal(master.broker, List.of());
         master.term.saving();
         master.term.rehearse(rehearsal);
         return rehearsal.forecast(master.broker.role, 0).kind;

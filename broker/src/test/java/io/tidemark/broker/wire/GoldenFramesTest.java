@@ -54,6 +54,9 @@ class GoldenFramesTest {
     @Test
     void reportsAMember() throws IOException {
         respondWith("member-response");
+        RepeatCount repeats = new RepeatCount();
+        repeats.add("g", false, 560, false);
+        repeats.addOwn(40, true);
         MemberReport report = new MemberReport(
                 "10.0.0.2:10911",
                 new MemberReport.Identity(4242, "full", "1.2.3", "5.3.3"),
@@ -67,10 +70,8 @@ class GoldenFramesTest {
                         "slave",
                         0,
                         250,
-                        600,
-                        -1,
-                        List.of("caf\u00e9"),
-                        Map.of()),
+                        repeats,
+                        List.of("caf\u00e9")),
                 "10.0.0.2:40000",
                 List.of(
                         new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
@@ -79,7 +80,7 @@ class GoldenFramesTest {
                 Map.of());
 
         assertThat(((MemberSink) tidemark).reportMember(report).membersMillis).isEqualTo(-1);
-        assertSent("member-request-uncovered");
+        assertSent("member-request-running");
     }
 
     @Test

@@ -4,9 +4,9 @@ import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.cli.time.Durations;
 import io.tidemark.client.BrokerNotice;
 import io.tidemark.client.BrokerStatus;
+import io.tidemark.core.report.Words;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -80,7 +80,7 @@ final class BrokerRows {
     private static void printText(PrintWriter out, BrokerNotice notice) {
         out.println();
         out.println(
-                notice.broker() + ": " + new FreeText(notice.kind()) + ", " + Durations.format(notice.age()) + " ago");
+                notice.broker() + ": " + new FreeText(notice.kind()) + ", " + Words.duration(notice.age()) + " ago");
         out.println("  " + new FreeText(notice.text()));
         out.flush();
     }

@@ -1,6 +1,7 @@
 package io.tidemark.cli.broker;
 
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.connect.Site;
 import io.tidemark.cli.connect.WatchOption;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -14,6 +15,9 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.Verdict;
+import io.tidemark.core.report.BrokerState;
+import io.tidemark.core.report.BrokerSummary;
+import io.tidemark.core.spelling.NearestName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -32,9 +36,7 @@ import picocli.CommandLine.Parameters;
         name = "check",
         description = {
             "Shows whether each broker's next failover is protected.",
-            "The verdict is PROTECTED, UNPROTECTED or UNKNOWN, with a cause and a remedy."
-                    + " A broker of the same RocketMQ cluster that has no plug-in is listed as not covered."
-                    + " Exceptions name the progress that it does not cover."
+            "The state is PROTECTED, OBSERVING, NOT COVERED (no plug-in), UNKNOWN or UNPROTECTED. The things to fix follow it, worst first."
                     + " The exit code is 0 if all brokers are protected, 5 if there is no such broker, and otherwise 1."
         },
         footerHeading = "%nExample:%n",
@@ -78,34 +80,44 @@ final class BrokersCheckCommand implements Callable<Integer> {
     public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         try (TidemarkClient client = servers.client()) {
             return watch.show(terminal, () -> {
-                List<BrokerCheck> brokers = wait.isZero() ? read(client) : await(client);
-                return () -> print(brokers);
+                Site site = wait.isZero() ? Site.read(client, false) : await(client);
+                return () -> print(site);
             });
         }
     }
 
-    private int print(List<BrokerCheck> brokers) throws IOException, CommandFailedException {
-        VerdictRows.print(terminal, output, brokers);
+    private int print(Site site) throws IOException, CommandFailedException {
+        List<BrokerCheck> brokers = site.checksOf(name);
+        if (output.forPeople()) {
+            new ReportText(terminal, output, site.report()).printChecks(name);
+        } else {
+            VerdictRows.print(terminal, output, brokers);
+        }
         if (brokers.isEmpty()) {
             throw name == null
                     ? new CommandFailedException(
-                            ExitCode.NOT_FOUND,
-                            "no broker has attached or reported. 'tidemark brokers list' says what to do.")
-                    : notFound(name);
+                            ExitCode.NOT_FOUND, site.report().conclusion())
+                    : notFound(name, site);
         }
         return areProtected(brokers) ? ExitCode.DONE : ExitCode.FAILED;
     }
 
-    static CommandFailedException notFound(String name) {
-        return new CommandFailedException(
-                ExitCode.NOT_FOUND, "there is no broker " + name + ". 'tidemark brokers check' shows the brokers.");
+    static CommandFailedException notFound(String name, Site site) {
+        String hint = NearestName.likely(
+                        name,
+                        site.report().brokers().stream()
+                                .map(BrokerSummary::broker)
+                                .toList())
+                .map(meant -> "Did you mean " + meant + "?")
+                .orElse("'tidemark brokers check' shows the brokers.");
+        return new CommandFailedException(ExitCode.NOT_FOUND, "there is no broker " + name + ". " + hint);
     }
 
     /**
      * Polls until every member has confirmed its protection, because the last report of a process that was just killed
      * still looks healthy. Only that confirmation can exceed the wait, and at most until the report expires.
      */
-    private List<BrokerCheck> await(TidemarkClient client) throws TidemarkException, InterruptedException {
+    private Site await(TidemarkClient client) throws TidemarkException, InterruptedException {
         long startNanos = System.nanoTime();
         Set<String> shown = new HashSet<>();
         while (true) {
@@ -113,13 +125,15 @@ final class BrokersCheckCommand implements Callable<Integer> {
             boolean isOver = elapsedMillis >= wait.toMillis();
             List<String> obstacles;
             try {
-                List<BrokerCheck> brokers = read(client);
+                Site site = Site.read(client, false);
+                List<BrokerCheck> brokers = site.checksOf(name);
                 if (areProtected(brokers) ? areNewerThan(brokers, elapsedMillis) : isOver) {
-                    return brokers;
+                    return site;
                 }
                 obstacles = brokers.stream()
                         .filter(check -> !passes(check))
-                        .map(check -> check.verdict().broker() + " is " + VerdictRows.word(check) + " ("
+                        .map(check -> check.verdict().broker() + " is "
+                                + BrokerState.of(check).word() + " ("
                                 + check.verdict().kind() + ")")
                         .toList();
             } catch (UnavailableException | BusyException e) {
@@ -135,12 +149,6 @@ final class BrokersCheckCommand implements Callable<Integer> {
             }
             Thread.sleep(POLL_MILLIS);
         }
-    }
-
-    private List<BrokerCheck> read(TidemarkClient client) throws TidemarkException {
-        return client.checkBrokerCoverage().stream()
-                .filter(check -> name == null || check.verdict().broker().equals(name))
-                .toList();
     }
 
     private boolean areProtected(List<BrokerCheck> brokers) {

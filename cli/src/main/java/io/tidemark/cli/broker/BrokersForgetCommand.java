@@ -102,8 +102,7 @@ final class BrokersForgetCommand implements Callable<Integer> {
                         : name
                                 + " has no claim, so Tidemark cannot tell whether it still runs. This deletes its positions.");
         String objection = claimed.filter(BrokerStatus::attached).isPresent()
-                ? name
-                        + " is attached, so its positions are in use. Stop it first, and wait until 'tidemark brokers list' shows it as detached."
+                ? name + " is attached, so its positions are in use. Stop it first, and wait 10 s."
                 : "";
         if (plans.admits(terminal, objection, "Nothing") && plans.approves(terminal)) {
             // The claim goes first: it would pass the deletions on to a returning master, or reject them if it

@@ -4,7 +4,9 @@ import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.history.Coverage;
+import io.tidemark.cli.history.EventText;
 import io.tidemark.cli.output.FreeText;
+import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
@@ -27,10 +29,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "history",
         description = {
-            "Shows a broker's claims, takeovers and notices, newest first.",
-            "The reason begins with the event: claim, forget, takeover, observed, survivors, or the kind of a notice."
-                    + " A takeover says from where to where the master moved, and how many repeats were avoided"
-                    + " or why the broker kept its own offsets. Its survivors count the skips that were avoided since."
+            "Shows a broker's failovers, restarts and notices, newest first.",
+            "A failover is one row, with the repeats and skips that were avoided, or why the broker kept its own offsets."
+                    + " The other formats show each event, with a reason that begins with its kind."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark brokers history broker-a")
@@ -67,14 +68,18 @@ final class BrokersHistoryCommand implements Callable<Integer> {
         try (TidemarkClient client = servers.client()) {
             result = client.history().events(query);
         }
-        try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
-            for (HistoryEvent event : result.items()) {
-                rows.row(
-                        event.revision(),
-                        event.time().toString(),
-                        new FreeText(event.account()),
-                        new FreeText(event.address()),
-                        new FreeText(reason(event)));
+        if (output.format() == OutputFormat.table) {
+            EventText.print(terminal, result.items(), name, key -> true);
+        } else {
+            try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
+                for (HistoryEvent event : result.items()) {
+                    rows.row(
+                            event.revision(),
+                            event.time().toString(),
+                            new FreeText(event.account()),
+                            new FreeText(event.address()),
+                            new FreeText(reason(event)));
+                }
             }
         }
         if (result.truncated()) {

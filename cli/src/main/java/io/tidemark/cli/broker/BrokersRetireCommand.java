@@ -1,6 +1,7 @@
 package io.tidemark.cli.broker;
 
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.connect.Site;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
@@ -49,10 +50,11 @@ final class BrokersRetireCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         try (TidemarkClient client = servers.client()) {
-            BrokerVerdict broker = client.checkBrokers().stream()
-                    .filter(listed -> listed.broker().equals(name))
+            Site site = Site.read(client, false);
+            BrokerVerdict broker = site.checksOf(name).stream()
                     .findFirst()
-                    .orElseThrow(() -> BrokersCheckCommand.notFound(name));
+                    .orElseThrow(() -> BrokersCheckCommand.notFound(name, site))
+                    .verdict();
             if (broker.kind().equals(BrokerCheck.NOT_COVERED)) {
                 terminal.say(name + " has no plug-in. Once retired, it is listed again only if it gets one.");
                 if (plans.approves(terminal)) {

@@ -5,25 +5,21 @@ import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.cli.plan.ChangePlan;
-import io.tidemark.cli.time.Durations;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.BrokerVerdict.Member;
-import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.core.protocol.verdict.Verdict;
+import io.tidemark.core.report.Fix;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints verdicts: as a block of text per broker, as a JSON object per broker, or as a CSV row per member. */
+/** Prints verdicts for programs: as a JSON object per broker, or as a CSV row per member. */
 final class VerdictRows {
     private static final List<String> BROKER_COLUMNS = List.of(
             "broker",
@@ -42,20 +38,7 @@ final class VerdictRows {
     private VerdictRows() {}
 
     static void print(Terminal terminal, OutputOption output, List<BrokerCheck> brokers) throws IOException {
-        if (output.forPeople()) {
-            for (int i = 0; i < brokers.size(); i++) {
-                terminal.out().print(i == 0 ? "" : System.lineSeparator());
-                printText(terminal, brokers.get(i));
-                if (!brokers.get(i).verdict().members().isEmpty()) {
-                    terminal.out().println();
-                    printMembers(terminal, output, brokers.get(i).verdict().members());
-                }
-            }
-            if (brokers.stream().anyMatch(check -> check.stake() != null || hasFigure(check.verdict()))) {
-                terminal.say(
-                        "The repeats count consumers that restart or rebalance. A consumer that keeps its queues continues from its own memory.");
-            }
-        } else if (output.format() == OutputFormat.json) {
+        if (output.format() == OutputFormat.json) {
             try (RowPrinter rows = output.rows(
                     terminal, columns(List.of("members"), List.of("uncovered", "wouldBeProtected", "stake")))) {
                 for (BrokerCheck check : brokers) {
@@ -74,32 +57,18 @@ final class VerdictRows {
     }
 
     static void printMembers(Terminal terminal, OutputOption output, List<Member> members) throws IOException {
-        boolean hasMaster = members.stream().anyMatch(member -> isMaster(member) && isReporting(member));
+
         try (RowPrinter rows = output.rows(terminal, MEMBER_COLUMNS)) {
             for (Member member : members) {
-                List<@Nullable Object> cells = cells(member);
-                // After a failover, the previous master's last report still names it as the master.
-                if (output.forPeople() && hasMaster && isMaster(member) && !isReporting(member)) {
-                    cells.set(MEMBER_COLUMNS.indexOf("role"), "former master");
-                }
-                if (output.forPeople() && member.kind().equals("observing")) {
-                    cells.set(MEMBER_COLUMNS.indexOf("memberVerdict"), "OBSERVING");
-                }
-                rows.row(cells.toArray());
+                rows.row(cells(member).toArray());
             }
         }
     }
 
-    private static boolean isMaster(Member member) {
-        return member.role().equals("master");
-    }
-
-    private static boolean isReporting(Member member) {
-        return member.state().equals("reporting");
-    }
-
     private static void printCsv(Terminal terminal, OutputOption output, List<BrokerCheck> brokers) throws IOException {
-        List<String> more = Stream.of(UncoveredText.COLUMNS, List.of("wouldBeProtected"), StakeCells.COLUMNS)
+        List<String> more = Stream.of(
+                        List.of("uncoveredKinds", "uncoveredRepeats", "uncovered", "wouldBeProtected"),
+                        StakeCells.COLUMNS)
                 .flatMap(List::stream)
                 .toList();
         try (RowPrinter rows = output.rows(terminal, columns(MEMBER_COLUMNS, more))) {
@@ -114,7 +83,7 @@ final class VerdictRows {
                             new FreeText(String.join("; ", broker.skippedGroups())),
                             repeats -> repeats < 0 ? null : (Long) repeats);
                     cells.addAll(member);
-                    cells.addAll(UncoveredText.cells(check.uncovered()));
+                    cells.addAll(uncoveredCells(check.uncovered()));
                     cells.add(check.wouldBeProtected());
                     cells.addAll(StakeCells.of(check.stake()));
                     rows.row(cells.toArray());
@@ -123,90 +92,16 @@ final class VerdictRows {
         }
     }
 
-    /** Returns a verdict as people read it. */
-    static String word(BrokerCheck check) {
-        if (check.verdict().kind().equals(BrokerCheck.NOT_COVERED)) {
-            return "NOT COVERED";
-        }
-        return check.wouldBeProtected() && check.verdict().verdict() != Verdict.PROTECTED
-                ? "OBSERVING"
-                : check.verdict().verdict().name();
-    }
-
-    private static void printText(Terminal terminal, BrokerCheck check) {
-        BrokerVerdict broker = check.verdict();
-        List<Uncovered> uncovered = check.uncovered();
-        terminal.out()
-                .println(new FreeText(broker.broker()) + ": " + terminal.coloured(word(check))
-                        + (word(check).equals("OBSERVING") ? " (UNPROTECTED until it runs in full mode)" : "")
-                        + (uncovered.isEmpty() ? "" : ", with " + ChangePlan.count(uncovered.size(), "exception")));
-        printCause(terminal, broker.cause(), broker.remedy());
-        for (Member member : broker.members()) {
-            if (member.verdict() != Verdict.PROTECTED
-                    && !broker.cause().startsWith(member.cause())
-                    && !member.kind().equals("observing")) {
-                printCause(terminal, member.cause(), member.remedy());
-            }
-        }
-        if (!broker.skippedGroups().isEmpty()) {
-            terminal.paragraph(
-                    2,
-                    "Groups that Tidemark cannot store, and does not protect: "
-                            + String.join(", ", broker.skippedGroups()));
-        }
-        printRepeats(terminal, check);
-        for (Uncovered each : uncovered) {
-            terminal.paragraph(
-                    2, (each.concernsSettings() ? "Risk: " : "Not covered: ") + UncoveredText.describe(each));
-            terminal.paragraph(4, "Remedy: " + each.remedy());
-        }
-    }
-
-    private static void printRepeats(Terminal terminal, BrokerCheck check) {
-        BrokerVerdict broker = check.verdict();
-        Stake stake = check.stake();
-        String mode = broker.members().stream().anyMatch(member -> member.mode().equals("observe"))
-                ? " (with tidemarkMode=full)"
-                : "";
-        if (stake != null) {
-            terminal.paragraph(
-                    2,
-                    String.format(
-                            Locale.ROOT,
-                            "In the last %s, a %s would have repeated a mean of %s and a peak of %,d without Tidemark. With it%s, the mean is %,d and the peak %,d.",
-                            Durations.format(Duration.ofMillis(stake.periodMillis())),
-                            broker.judgedBy(),
-                            ChangePlan.count(stake.meanWithout(), "message"),
-                            stake.peakWithout(),
-                            mode,
-                            stake.meanWith(),
-                            stake.peakWith()));
-        }
-        if (hasFigure(broker)) {
-            terminal.paragraph(
-                    2,
-                    String.format(
-                            Locale.ROOT,
-                            "A %s now would repeat about %s without Tidemark, and %,d with it%s%s.",
-                            broker.judgedBy(),
-                            ChangePlan.count(broker.repeatsWithout(), "message"),
-                            broker.repeatsWith(),
-                            mode,
-                            UncoveredText.besideFigure(check.uncovered().stream()
-                                    .filter(each -> !each.concernsSettings())
-                                    .toList())));
-        }
-    }
-
-    private static void printCause(Terminal terminal, String cause, String remedy) {
-        terminal.paragraph(2, cause);
-        if (!remedy.isEmpty()) {
-            terminal.paragraph(2, "Remedy: " + remedy);
-        }
-    }
-
-    private static boolean hasFigure(BrokerVerdict broker) {
-        return broker.repeatsWithout() >= 0 && broker.repeatsWith() >= 0;
+    private static List<@Nullable Object> uncoveredCells(List<Uncovered> uncovered) {
+        return Arrays.<@Nullable Object>asList(
+                new FreeText(uncovered.stream().map(Uncovered::kind).collect(Collectors.joining("; "))),
+                uncovered.stream().allMatch(each -> each.repeats() >= 0)
+                        ? (Long)
+                                uncovered.stream().mapToLong(Uncovered::repeats).sum()
+                        : null,
+                new FreeText(uncovered.stream()
+                        .map(each -> Fix.describe(each) + " Remedy: " + each.remedy())
+                        .collect(Collectors.joining(" | "))));
     }
 
     private static List<String> columns(List<String> ofMembers, List<String> ofExceptions) {

@@ -13,6 +13,7 @@ import io.tidemark.client.NodeReport;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
+import io.tidemark.core.report.SplitCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Mixin;
             "Queries the nodes in --server and all members that they report. A member whose client address is "
                     + "unknown has the role UNHEARD. "
                     + "Nodes with the same table hash at the same applied index hold the same offsets. "
-                    + "Exits with code 3 if there is no leader."
+                    + "Exits with code 3 if there is no leader, and 1 if the nodes form several clusters."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark cluster status --server 10.0.0.1:10911")
@@ -82,11 +83,34 @@ final class ClusterStatusCommand implements Callable<Integer> {
             }
         }
         Optional<NodeStatusBody> leader = cluster.leader();
+        Optional<String> split = split(cluster);
+        if (split.isPresent()) {
+            terminal.say(split.get() + ".");
+            return ExitCode.FAILED;
+        }
         if (output.forPeople()) {
             terminal.say(leader.map(found -> found.name() + " leads cluster " + found.clusterId() + ".")
                     .orElseGet(() -> whyNoLeader(cluster)));
         }
         return leader.isPresent() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
+    }
+
+    /** Returns a node's warning of a split. Older nodes give none, but the ids of their clusters differ. */
+    private static Optional<String> split(ClusterStatus cluster) {
+        List<NodeStatusBody> nodes = cluster.nodes().stream()
+                .flatMap(node -> node.status().stream())
+                .filter(node -> !node.leader().isEmpty())
+                .toList();
+        List<String> others = nodes.stream()
+                .filter(node -> !node.clusterId().equals(nodes.get(0).clusterId()))
+                .map(NodeStatusBody::name)
+                .toList();
+        return others.isEmpty()
+                ? nodes.stream()
+                        .flatMap(node -> node.trouble().stream())
+                        .filter(warning -> warning.startsWith(SplitCluster.MARK))
+                        .findFirst()
+                : Optional.of(SplitCluster.warning(others));
     }
 
     private String whyNoLeader(ClusterStatus cluster) {

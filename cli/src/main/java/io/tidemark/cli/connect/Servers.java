@@ -170,7 +170,8 @@ public final class Servers {
         return line.stream().map(Servers::quoted).collect(Collectors.joining(" "));
     }
 
-    private static String quoted(String word) {
+    /** Returns a word as a shell reads it. */
+    public static String quoted(String word) {
         return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 

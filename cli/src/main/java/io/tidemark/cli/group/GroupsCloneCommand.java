@@ -90,7 +90,7 @@ final class GroupsCloneCommand implements Callable<Integer> {
             PositionChoice ofSource = new PositionChoice(Optional.of(source), topic, chosenBroker, Set.of());
             CloneMoves moves = new CloneMoves(present.chosen(ofSource), destination);
             if (moves.isEmpty()) {
-                GroupSuggestion.offer(client, terminal, source);
+                GroupSuggestion.offer(client, terminal, source, Optional.empty());
                 throw new CommandFailedException(
                         ExitCode.NOT_FOUND,
                         "there is nothing to clone: " + source

@@ -1,6 +1,7 @@
 package io.tidemark.cli.group;
 
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.connect.Site;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.history.DeletedGroups;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,12 +72,15 @@ final class GroupsDescribeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         GroupView view;
+        Optional<String> leftOut;
         try (TidemarkClient client = servers.client()) {
             view = GroupView.read(client, name, ReadOptions.linearizable());
+            leftOut = Site.leftOut(client);
         }
         GroupDescription group = view.description();
         if (view.lag().isPresent()) {
             printWithLag(group, view.lag().get());
+            leftOut.ifPresent(terminal::say);
             return ExitCode.DONE;
         }
         if (!(options.isPlain() && idle == null) && !group.positions().isEmpty()) {
@@ -121,8 +126,7 @@ final class GroupsDescribeCommand implements Callable<Integer> {
         GroupNotes notes = new GroupNotes(terminal, servers);
         if (output.forPeople()) {
             notes.total(lag.group());
-            new CauseNotes(terminal, servers).explain(selected);
-            notes.nextStep(selected);
+            lag.nextSteps().forEach(notes::nextStep);
             if (selected.stream().anyMatch(position -> position.lag().isEmpty())) {
                 terminal.say(LagCells.UNKNOWN);
             }

@@ -1,6 +1,7 @@
 package io.tidemark.cli.group;
 
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.connect.Site;
 import io.tidemark.cli.connect.WatchOption;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,10 +71,11 @@ final class GroupsListCommand implements Callable<Integer> {
 
     private WatchOption.Print read(TidemarkClient client, GroupFilter filter) throws TidemarkException {
         try {
-            List<GroupLag> groups = selection.list(client, filter).stream()
+            List<GroupLag> groups = selection.list(client, terminal, filter).stream()
                     .filter(group -> options.admits(ShownStatus.of(group)))
                     .toList();
-            return () -> printWithLag(groups);
+            Optional<String> leftOut = Site.leftOut(client);
+            return () -> printWithLag(groups, leftOut);
         } catch (RefusedException olderNode) {
             if (!options.isPlain() || selection.isGiven()) {
                 throw olderNode;
@@ -82,7 +85,7 @@ final class GroupsListCommand implements Callable<Integer> {
         }
     }
 
-    private int printWithLag(List<GroupLag> groups) throws IOException {
+    private int printWithLag(List<GroupLag> groups, Optional<String> leftOut) throws IOException {
         List<String> columns = Stream.concat(COLUMNS.stream(), LagCells.groupColumns(output).stream())
                 .toList();
         try (RowPrinter rows = output.rows(terminal, columns)) {
@@ -97,6 +100,7 @@ final class GroupsListCommand implements Callable<Integer> {
                 && groups.stream().allMatch(group -> group.lag().isEmpty())) {
             terminal.say(LagCells.UNKNOWN);
         }
+        leftOut.ifPresent(terminal::say);
         long partial = groups.stream()
                 .filter(group -> group.lag().isPresent() && group.unknownPositions() > 0)
                 .count();

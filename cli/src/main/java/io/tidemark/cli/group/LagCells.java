@@ -2,9 +2,9 @@ package io.tidemark.cli.group;
 
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputOption;
-import io.tidemark.cli.time.Durations;
 import io.tidemark.client.GroupLag;
 import io.tidemark.client.PositionLag;
+import io.tidemark.core.report.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -108,7 +108,7 @@ final class LagCells {
                 output.forPeople() ? status.toString() : status.status().name(),
                 lag.orElse(null),
                 output.forPeople()
-                        ? time.map(Durations::format).orElse(null)
+                        ? time.map(Words::duration).orElse(null)
                         : time.map(Duration::toMillis).orElse(null)));
     }
 }

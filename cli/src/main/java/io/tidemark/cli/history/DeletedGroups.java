@@ -14,6 +14,7 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -31,7 +32,7 @@ public final class DeletedGroups {
     /** Suggests a similar name, and reports the group's deletion. Prints nothing if the group has positions, or if history does not know. */
     public static void report(Servers servers, Terminal terminal, String group) {
         try (TidemarkClient client = servers.client()) {
-            GroupSuggestion.offer(client, terminal, group);
+            GroupSuggestion.offer(client, terminal, group, Optional.empty());
             for (HistoryEvent deletion : client.history()
                     .events(HistoryQuery.ofGroup(group).deletions())
                     .items()) {

@@ -52,9 +52,8 @@ public final class EventRows {
         }
         try (RowPrinter rows = output.rows(terminal, columns)) {
             for (HistoryEvent event : events) {
-                // An event of no group may be about any broker.
-                if (event.changes().isEmpty()
-                        && (!event.group().isEmpty() || choice.broker().isEmpty())) {
+
+                if (event.changes().isEmpty()) {
                     print(rows, event, Optional.empty(), withGroup);
                     printed++;
                 }

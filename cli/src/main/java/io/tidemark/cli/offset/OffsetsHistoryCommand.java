@@ -5,7 +5,9 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.history.Coverage;
 import io.tidemark.cli.history.EventRows;
+import io.tidemark.cli.history.EventText;
 import io.tidemark.cli.history.SampleRows;
+import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
@@ -99,7 +101,17 @@ final class OffsetsHistoryCommand implements Callable<Integer> {
                 report(result, selected.size(), "sample");
             } else {
                 HistoryResult<HistoryEvent> result = client.history().events(query);
-                report(result, EventRows.print(terminal, output, result.items(), choice), "change");
+                // An event of no group may be about any broker.
+                List<HistoryEvent> events = result.items().stream()
+                        .filter(event -> !event.changes().isEmpty()
+                                || !event.group().isEmpty()
+                                || choice.broker().isEmpty())
+                        .toList();
+                long rows = output.format() == OutputFormat.table
+                        ? EventText.print(
+                                terminal, events, servers.defaultBroker().name(), choice::matches)
+                        : EventRows.print(terminal, output, events, choice);
+                report(result, rows, "change");
             }
         }
         return ExitCode.DONE;

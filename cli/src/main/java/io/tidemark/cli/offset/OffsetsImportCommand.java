@@ -12,6 +12,7 @@ import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
+import io.tidemark.cli.plan.QueueBounds;
 import io.tidemark.cli.plan.ReasonOption;
 import io.tidemark.cli.plan.ResetPickup;
 import io.tidemark.cli.plan.UndoAdvice;
@@ -125,6 +126,7 @@ final class OffsetsImportCommand implements Callable<Integer> {
             brokers.report(terminal, reset ? AffectedBrokers.Change.RESET : AffectedBrokers.Change.COMMIT);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
             plans.show(terminal, plan, reset ? plan.moves() : plan.backwards());
+            QueueBounds.warn(client, terminal, brokers, plan);
             boolean approved = plans.admits(terminal, brokers.objection(), "Nothing")
                     && plans.admits(terminal, objection(file, plan), "Nothing")
                     && !plan.isEmpty()

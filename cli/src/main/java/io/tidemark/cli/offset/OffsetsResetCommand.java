@@ -118,7 +118,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
                     past.isPresent() ? moves.toPast(past.get()) : moves.to(target, allBrokers, brokerAccess));
             if (plan.isEmpty()) {
                 if (names.group().isPresent()) {
-                    GroupSuggestion.offer(client, terminal, names.group().get());
+                    GroupSuggestion.offer(client, terminal, names.group().get(), names.topic());
                 }
                 throw new CommandFailedException(
                         ExitCode.NOT_FOUND,

@@ -17,6 +17,7 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.report.SiteReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -213,9 +214,8 @@ final class QueueLookup {
         }
         String problem = broker.isPresent()
                 ? broker.get().name() + " is detached. Start its master, and check with 'tidemark brokers list'."
-                : (name.isEmpty() ? "the default broker" : name)
-                        + " does not use the broker plug-in. Copy the tidemark-broker jar into its lib/ directory, add"
-                        + " tidemarkServers=HOST:PORT,... to its broker.conf, and restart it.";
+                : (name.isEmpty() ? "the default broker" : name) + " does not use the broker plug-in. "
+                        + SiteReport.BEGIN + " A reset then needs the full mode.";
         String forgettable = broker.map(BrokerStatus::name).orElse(name);
         if (!forgettable.isEmpty()) {
             problem += " If it was renamed or retired, remove its positions: "

@@ -123,7 +123,7 @@ final class ResetMoves {
                         .map(GroupPosition::key)
                         .toList();
         if (keys.isEmpty() && choice.topic().isPresent() && choice.group().isPresent()) {
-            GroupSuggestion.offer(client, terminal, choice.group().get());
+            GroupSuggestion.offer(client, terminal, choice.group().get(), choice.topic());
         }
         QueueLookup lookup = new QueueLookup(inQueue, client.listBrokers(), access, servers, terminal);
         List<Position> wanted =

@@ -18,7 +18,7 @@ final class TableLayout {
     static final Set<String> STATUSES = Set.of("status", "state", "role", "verdict", "memberVerdict");
 
     /** The columns with sentences, which come last and wrap. */
-    static final Set<String> SENTENCES = Set.of("reason", "trouble", "problem", "why");
+    static final Set<String> SENTENCES = Set.of("reason", "trouble", "problem", "why", "what");
 
     /** The narrowest column of sentences for which other columns are left out. */
     private static final int SENTENCE_WIDTH_MIN = 28;

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A command's output streams and environment.
@@ -36,7 +37,18 @@ public record Terminal(
     public void say(String line) {
         err.println(line.lines()
                 .map(part -> new FreeText(part).toString())
+                .map(part -> errIsTerminal ? wrapped(part) : part)
                 .collect(Collectors.joining(System.lineSeparator(), "tidemark: ", "")));
+    }
+
+    /** Breaks a message into indented lines. A command at its end stays on one line, so that it can be copied. */
+    private static String wrapped(String message) {
+        int width = TableLayout.WIDTH_MAX - "tidemark: ".length();
+        String[] parts = message.split("(?<=:) (?=tidemark |sh bin/)", message.length() <= width ? 1 : 2);
+        return Stream.concat(
+                        TableLayout.wrapped(parts[0], width).stream(),
+                        Stream.of(parts).skip(1))
+                .collect(Collectors.joining(System.lineSeparator() + "  "));
     }
 
     /** Returns a status for standard output: in its colour on a terminal, unless the environment turns colour off. */

@@ -1,6 +1,6 @@
 package io.tidemark.cli.output;
 
-import io.tidemark.cli.time.Durations;
+import io.tidemark.core.report.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,7 +56,7 @@ final class TextTable implements RowPrinter {
         } else if (cell instanceof Boolean yes) {
             return yes ? "yes" : "no";
         } else if (cell instanceof Long millis && column.endsWith("Millis")) {
-            return millis < 1_000 ? millis + "ms" : Durations.format(Duration.ofMillis(millis));
+            return millis < 1_000 ? millis + "ms" : Words.duration(Duration.ofMillis(millis));
         }
         return cell.toString();
     }

@@ -1,5 +1,6 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.cli.connect.Site;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.TidemarkClient;
@@ -8,9 +9,11 @@ import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ObservingRemark;
+import io.tidemark.core.report.Words;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,8 +23,6 @@ public final class AffectedBrokers {
 
     /** The sentence that follows each promise about a broker, because some clients take minutes to follow it. */
     private static final String CONSUMERS_FOLLOW = "Any running consumers follow later, with their next pull.";
-
-    private static final int NAMED_MAX = 10;
 
     /** A kind of change, with its effect on an attached broker. */
     public enum Change {
@@ -51,7 +52,14 @@ public final class AffectedBrokers {
     /** The unseen changes of all claims, including those of brokers outside the plan. */
     private final long unseenChanges;
 
-    private AffectedBrokers(List<BrokerStatus> claimed, List<BrokerStatus> allObserving, Map<String, Integer> moves) {
+    private final Optional<String> leftOut;
+
+    private AffectedBrokers(
+            List<BrokerStatus> claimed,
+            List<BrokerStatus> allObserving,
+            Map<String, Integer> moves,
+            Optional<String> leftOut) {
+        this.leftOut = leftOut;
         this.withPlugin = claimed.stream()
                 .filter(broker -> moves.containsKey(keyName(broker)))
                 .toList();
@@ -76,7 +84,11 @@ public final class AffectedBrokers {
             moves.merge(broker, 1, Integer::sum);
         }
         List<BrokerStatus> claimed = client.listBrokers().brokers();
-        return new AffectedBrokers(claimed, claimed.isEmpty() ? List.of() : client.listObservingBrokers(), moves);
+        return new AffectedBrokers(
+                claimed,
+                claimed.isEmpty() ? List.of() : client.listObservingBrokers(),
+                moves,
+                claimed.isEmpty() ? Optional.empty() : Site.leftOut(client));
     }
 
     private static String keyName(BrokerStatus broker) {
@@ -124,6 +136,7 @@ public final class AffectedBrokers {
                 "Detached",
                 broker -> !broker.attached(),
                 "A detached broker gets the change only when it attaches again.");
+        leftOut.ifPresent(terminal::say);
         if (change == Change.COMMIT) {
             long detachedMoves = withPlugin.stream()
                     .filter(broker -> !broker.attached())
@@ -147,10 +160,7 @@ public final class AffectedBrokers {
         List<String> names =
                 withPlugin.stream().filter(chosen).map(BrokerStatus::name).toList();
         if (!names.isEmpty()) {
-            terminal.say(label + ": "
-                    + names.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
-                    + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more. " : ". ")
-                    + effect);
+            terminal.say(label + ": " + Words.some(names) + ". " + effect);
         }
     }
 

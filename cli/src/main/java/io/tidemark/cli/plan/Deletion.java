@@ -53,7 +53,7 @@ public final class Deletion {
         brokers.report(terminal, AffectedBrokers.Change.DELETE);
         UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
         if (plan.isEmpty() && selection.group().isPresent()) {
-            GroupSuggestion.offer(client, terminal, selection.group().get());
+            GroupSuggestion.offer(client, terminal, selection.group().get(), selection.topic());
         }
         boolean onlyClaims = evenIfEmpty && plan.isEmpty();
         if (onlyClaims) {

@@ -1,15 +1,19 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.cli.connect.Site;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.time.Durations;
 import io.tidemark.client.GroupFilter;
 import io.tidemark.client.GroupLag;
+import io.tidemark.client.GroupSummary;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.core.report.Words;
 import io.tidemark.core.spelling.GroupPattern;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +25,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options that select several groups, by name and by idle time. */
 public final class GroupSelection {
-    private static final int NAMED_MAX = 10;
+    /** Consumers commit every 5 s, even if nothing has moved. */
+    private static final Duration RUNNING = Duration.ofMinutes(1);
 
     @Option(
             names = "--match",
@@ -44,7 +49,8 @@ public final class GroupSelection {
     }
 
     /** Lists the selected groups among those that pass a filter. */
-    public List<GroupLag> list(TidemarkClient client, GroupFilter filter) throws TidemarkException {
+    public List<GroupLag> list(TidemarkClient client, Terminal terminal, GroupFilter filter) throws TidemarkException {
+        patterns.forEach(pattern -> pattern.warning().ifPresent(warning -> terminal.say("Warning: " + warning + ".")));
         return client.lag().groups(idle == null ? filter : filter.idleFor(idle)).stream()
                 .filter(group -> patterns.isEmpty()
                         || GroupPattern.anyMatches(patterns, group.summary().group()))
@@ -54,15 +60,15 @@ public final class GroupSelection {
     /** Returns the groups to delete. A running one would skip messages if it restarted without its offsets. */
     public Set<String> toDelete(TidemarkClient client, Terminal terminal)
             throws TidemarkException, CommandFailedException {
-        return withoutRunning(require(client), terminal);
+        return withoutRunning(client, require(client, terminal), terminal);
     }
 
     /** Returns the groups to reset. The offsets of a stalled group do not move either, but it is not abandoned. */
     public Set<String> toReset(TidemarkClient client, Terminal terminal)
             throws TidemarkException, CommandFailedException {
-        List<GroupLag> groups = require(client);
+        List<GroupLag> groups = require(client, terminal);
         return idle != null
-                ? withoutRunning(groups, terminal)
+                ? withoutRunning(client, groups, terminal)
                 : groups.stream().map(group -> group.summary().group()).collect(Collectors.toSet());
     }
 
@@ -71,8 +77,12 @@ public final class GroupSelection {
      *
      * @throws CommandFailedException if there is none
      */
-    private List<GroupLag> require(TidemarkClient client) throws TidemarkException, CommandFailedException {
-        List<GroupLag> groups = list(client, GroupFilter.all());
+    private List<GroupLag> require(TidemarkClient client, Terminal terminal)
+            throws TidemarkException, CommandFailedException {
+        if (idle != null) {
+            terminal.say("This covers the groups in which no offset has moved for " + Words.duration(idle) + ".");
+        }
+        List<GroupLag> groups = list(client, terminal, GroupFilter.all());
         if (groups.isEmpty()) {
             throw new CommandFailedException(
                     ExitCode.NOT_FOUND,
@@ -82,19 +92,29 @@ public final class GroupSelection {
         return groups;
     }
 
-    private static Set<String> withoutRunning(List<GroupLag> groups, Terminal terminal) {
+    private Set<String> withoutRunning(TidemarkClient client, List<GroupLag> groups, Terminal terminal)
+            throws TidemarkException {
+        Instant since =
+                Instant.ofEpochMilli(Site.readIfServed(client).timeMillis()).minus(idle == null ? RUNNING : idle);
         Map<Boolean, List<String>> byRunning = groups.stream()
                 .collect(Collectors.partitioningBy(
-                        GroupSelection::mayBeRunning,
+                        group -> mayBeRunning(group) || hasRepeatedCommit(group.summary(), since),
                         Collectors.mapping(group -> group.summary().group(), Collectors.toList())));
         List<String> running = byRunning.getOrDefault(true, List.of());
         if (!running.isEmpty()) {
             terminal.say("Left out, because consumers are running or a broker does not report: "
                     + ChangePlan.count(running.size(), "group") + " ("
-                    + String.join(", ", running.subList(0, Math.min(NAMED_MAX, running.size())))
-                    + (running.size() > NAMED_MAX ? " and more" : "") + "). Select such a group by its name.");
+                    + Words.some(running) + "). Select such a group by its name.");
         }
         return Set.copyOf(byRunning.getOrDefault(false, List.of()));
+    }
+
+    /** A consumer that commits directly to Tidemark shows only by its commits. */
+    private static boolean hasRepeatedCommit(GroupSummary group, Instant since) {
+        return group.lastCommit()
+                .filter(commit ->
+                        commit.isAfter(since) && commit.isAfter(group.lastMove().orElse(Instant.MIN)))
+                .isPresent();
     }
 
     /** A broker that reports the lag but no number of consumers has just had their requests, or has a proxy before them. */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses and formats durations such as {@code 90m} and {@code 1h30m}. */
+/** Parses durations such as {@code 90m} and {@code 1h30m}. */
 public final class Durations {
 
     /** Longer durations are typing errors, and could overflow a time in milliseconds. */
@@ -17,10 +17,17 @@ public final class Durations {
 
     private static final Pattern PART = Pattern.compile("\\G\\s*([0-9]{1,9})\\s*([a-z]+)");
 
+    /** After a larger unit or before seconds, it can only mean minutes. */
+    private static final Pattern LONE_CAPITAL_M = Pattern.compile("\\s*[0-9]+\\s*M(?![a-zA-Z]|\\s*[0-9]+\\s*[sS])");
+
     private Durations() {}
 
     /** Parses {@code 90m}, {@code 1h30m}, {@code 2 days} or ISO 8601's {@code PT90M}. Returns empty for other text. */
     static Optional<Duration> parse(String typed) {
+        if (LONE_CAPITAL_M.matcher(typed).lookingAt()) {
+            throw new TypeConversionException(
+                    "'" + typed.strip() + "' could mean minutes or months, expected a duration such as 1m or 30d");
+        }
         String text = typed.strip().toLowerCase(Locale.ROOT);
         return (text.startsWith("p") ? iso(text) : withUnits(text))
                 .filter(duration -> !duration.isNegative() && duration.compareTo(MAX) <= 0);
@@ -55,22 +62,6 @@ public final class Durations {
             case "w", "week", "weeks" -> 604_800;
             default -> 0;
         };
-    }
-
-    /** Formats a duration with its two largest units, rounded down: {@code 45s}, {@code 12m5s}, {@code 3d4h}. */
-    public static String format(Duration duration) {
-        if (duration.toDays() > 0) {
-            return duration.toDays() + "d" + part(duration.toHoursPart(), "h");
-        } else if (duration.toHours() > 0) {
-            return duration.toHours() + "h" + part(duration.toMinutesPart(), "m");
-        } else if (duration.toMinutes() > 0) {
-            return duration.toMinutes() + "m" + part(duration.toSecondsPart(), "s");
-        }
-        return Math.max(0, duration.toSeconds()) + "s";
-    }
-
-    private static String part(int count, String unit) {
-        return count == 0 ? "" : count + unit;
     }
 
     /** Converts an option's value to a duration. */

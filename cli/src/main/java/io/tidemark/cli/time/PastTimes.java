@@ -69,7 +69,7 @@ public final class PastTimes implements ITypeConverter<Instant> {
         if (text.equals("NOW")) {
             return now;
         }
-        Instant time = Durations.parse(text.endsWith("AGO") ? text.substring(0, text.length() - 3) : text)
+        Instant time = Durations.parse(typed.strip().replaceFirst("(?i)ago$", ""))
                 .map(now::minus)
                 .or(() -> absolute(text))
                 .orElseThrow(() -> new TypeConversionException("'" + typed + "', expected " + expected));

@@ -3,6 +3,7 @@ package io.tidemark.cli.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.report.Words;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +80,7 @@ class PastTimesTest {
     @ParameterizedTest
     @CsvSource({"PT0.9S, 0s", "PT45S, 45s", "PT12M5S, 12m5s", "PT2H0M9S, 2h", "P3DT4H5M, 3d4h"})
     void formatsADurationWithItsTwoLargestUnits(Duration duration, String expected) {
-        assertThat(Durations.format(duration)).isEqualTo(expected);
+        assertThat(Words.duration(duration)).isEqualTo(expected);
     }
 
     @ParameterizedTest

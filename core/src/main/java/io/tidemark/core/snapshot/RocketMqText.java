@@ -19,6 +19,9 @@ final class RocketMqText {
     /** Ends the rows of a 5.x broker's {@code BroadcastOffsetManager}. A broker's file never names a broker in a row. */
     private static final String BROADCAST_SUFFIX = "@broadcast";
 
+    /** Begins the groups of the broker's own services, and of the plug-in's mark. */
+    private static final String SYSTEM_GROUP = "@CID_RMQ_SYS_";
+
     /** The other files in a broker's config directory, by the member that identifies each. */
     private static final Map<String, String> OTHER_FILES = Map.of(
             "topicConfigTable", "topics.json",
@@ -28,6 +31,7 @@ final class RocketMqText {
     private final OffsetJsonReader json;
     private final BrokerOnlyRows broadcast = new BrokerOnlyRows("broadcast");
     private final BrokerOnlyRows lmq = new BrokerOnlyRows("LMQ");
+    private final BrokerOnlyRows internal = new BrokerOnlyRows("internal");
     private final RefusedEntries rejected = new RefusedEntries();
     private boolean tableFound;
 
@@ -55,8 +59,9 @@ final class RocketMqText {
                 table.put(key, row.queueId(i), row.offset(i));
             }
         });
-        List<String> notes =
-                Stream.of(broadcast, lmq).flatMap(kind -> kind.note().stream()).toList();
+        List<String> notes = Stream.of(broadcast, lmq, internal)
+                .flatMap(kind -> kind.note().stream())
+                .toList();
         return new RocketMqOffsets(table.build(0, 0, 0, 0), rejected, notes);
     }
 
@@ -79,8 +84,8 @@ final class RocketMqText {
         tableFound = true;
         rows.clear();
         for (String name = json.nextMember(); name != null; name = json.nextMember()) {
-            if (isBroadcast(name)) {
-                broadcast.add(name);
+            if (isBroadcast(name) || name.contains(SYSTEM_GROUP)) {
+                (isBroadcast(name) ? broadcast : internal).add(name);
                 json.skip();
                 continue;
             }

@@ -1,6 +1,7 @@
 package io.tidemark.core.spelling;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -17,6 +18,15 @@ public record GroupPattern(String text) {
                     "'" + text + "' is not a pattern for group names, expected a name in which"
                             + " * stands for any text and ? for one character, such as 'test-*'");
         }
+    }
+
+    /** Returns a warning if the pattern looks like a choice of several, because a name can contain the bar too. */
+    public Optional<String> warning() {
+        return text.contains("|")
+                ? Optional.of("'" + text
+                        + "' matches only names that contain '|'. For several patterns, separate them with commas: '"
+                        + text.replaceAll("\\|+", ",") + "'")
+                : Optional.empty();
     }
 
     public static boolean anyMatches(List<GroupPattern> patterns, String group) {

@@ -8,13 +8,17 @@ import io.tidemark.core.command.WriteBrokerOffsets;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.ChangeObserver;
 import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.raft.read.BrokerFeeds;
 import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.Watches;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /**
  * Passes what each entry changes on to the watches and the history. Accessed only by the state machine thread. For an
@@ -29,6 +33,9 @@ public final class EntryEffects {
     private final Watches feedWatches;
     private final BrokerFeeds brokerFeeds;
     private final AppliedEntries history;
+
+    /** By broker, the time of the last entry in which an operator has changed its positions. */
+    private final Map<String, Long> operatedMillis = new ConcurrentHashMap<>();
 
     public EntryEffects(
             OffsetTable table,
@@ -90,9 +97,22 @@ public final class EntryEffects {
             // A change made in Tidemark may have overruled the whole write.
             isEvent = false;
         }
+        if (entry.authored) {
+            IntStream.range(0, changes.size())
+                    .mapToObj(changes::row)
+                    .map(RowKey::broker)
+                    .distinct()
+                    .filter(broker -> table.read(view -> view.claim(broker) != null))
+                    .forEach(broker -> operatedMillis.put(broker, command.timeMillis()));
+        }
         if (isEvent || changes.size() > 0) {
             history.applied(entry.index, entry.timeMillis, command, changes);
         }
+    }
+
+    /** Returns when an operator last changed the positions of a broker that has a claim, or 0. Thread-safe. */
+    public long operatedMillis(String broker) {
+        return operatedMillis.getOrDefault(broker, 0L);
     }
 
     CompletableFuture<?> snapshotSaving() {

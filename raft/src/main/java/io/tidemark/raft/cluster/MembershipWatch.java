@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,15 +79,19 @@ public final class MembershipWatch implements AutoCloseable {
         this.executor = Threads.scheduler("tidemark-members");
     }
 
-    public void start() {
-        var unused = executor.scheduleWithFixedDelay(this::run, 0, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    /** Starts the checks. Its thread also runs these, which may block for a few seconds. */
+    public void start(Runnable... further) {
+        Stream.concat(Stream.<Runnable>of(this::check), Stream.of(further)).forEach(check -> {
+            var unused = executor.scheduleWithFixedDelay(
+                    () -> run(check), 0, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        });
     }
 
-    private void run() {
+    private static void run(Runnable check) {
         try {
-            check();
+            check.run();
         } catch (RuntimeException e) {
-            LOG.error("membership check failed; it will be repeated", e);
+            LOG.error("a periodic check failed; it will be repeated", e);
         }
     }
 

@@ -40,6 +40,7 @@ public final class PeerDirectory {
     private final Executor executor;
     private final Map<PeerId, String> clientAddresses = new ConcurrentHashMap<>();
     private final Map<PeerId, Heard> heard = new ConcurrentHashMap<>();
+    private final ClusterClock clock = new ClusterClock(System::currentTimeMillis, PeerDirectory::monotonicMillis);
     private final AtomicBoolean asking = new AtomicBoolean();
 
     /**
@@ -83,14 +84,23 @@ public final class PeerDirectory {
 
     /** Requests a connected peer's state without waiting. The response appears in {@link #others}. */
     void refresh(PeerId peer) {
+        long askedMillis = monotonicMillis();
         var unused = rpc.call(peer.getEndpoint(), new PeerStateRequest(groupId), PeerStateReply.class, TIMEOUT)
                 .whenComplete((state, failure) -> {
                     if (state == null) {
                         LOG.debug("no response from {} to a background state request", peer, failure);
-                    } else {
-                        remember(peer, state);
+                    } else if (remember(peer, state)) {
+                        clock.heard(peer, state.clockMillis(), askedMillis, members.peers());
                     }
                 });
+    }
+
+    private static long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    public ClusterClock clock() {
+        return clock;
     }
 
     private boolean remember(PeerId peer, PeerStateReply state) {

@@ -57,7 +57,14 @@ final class ForeignCheck {
             }
             if (System.nanoTime() - deadline >= 0) {
                 boolean replaced = StoredIdentity.isReplaced(foreignPeer.get().clusterId(), own.replaced());
-                throw foreign(own, foreignPeer.get(), replaced ? Relation.LIVING_PREDECESSOR : Relation.UNRELATED);
+                boolean isSibling = !own.replaced().isEmpty()
+                        && StoredIdentity.isReplaced(
+                                own.replaced().split(",", -1)[0],
+                                foreignPeer.get().replaced());
+                throw foreign(
+                        own,
+                        foreignPeer.get(),
+                        replaced ? Relation.LIVING_PREDECESSOR : isSibling ? Relation.SIBLING : Relation.UNRELATED);
             }
             peers.pause("peer=" + foreignPeer.get().nodeId() + " belongs to another cluster, clusterId="
                     + foreignPeer.get().clusterId());

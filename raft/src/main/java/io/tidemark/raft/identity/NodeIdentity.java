@@ -2,6 +2,7 @@ package io.tidemark.raft.identity;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.report.SplitCluster;
 import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
@@ -22,6 +23,7 @@ import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
@@ -56,6 +58,8 @@ public final class NodeIdentity implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeIdentity.class);
     private static final Duration FOREIGN_TIMEOUT = Duration.ofSeconds(3);
+    private static final String SPLIT = "split";
+    private static final Duration SPLIT_INTERVAL = Duration.ofSeconds(10);
     private static final Duration CORRUPTION_TIMEOUT = Duration.ofSeconds(10);
 
     private final IdentitySettings settings;
@@ -68,6 +72,7 @@ public final class NodeIdentity implements AutoCloseable {
     private final HelloResponder responder;
     private final PeerPoll peers;
     private final ExecutorService hellos;
+    private long splitCheckNanos = System.nanoTime();
 
     /**
      * Registers the handler for hello requests, which responds as soon as the port is open.
@@ -142,6 +147,33 @@ public final class NodeIdentity implements AutoCloseable {
         } catch (StartCancelledException e) {
             LOG.debug("this node is stopping", e);
             return Optional.empty();
+        }
+    }
+
+    /** Warns while a node that the settings name, but the cluster does not, leads another cluster. Shares the thread of {@link #standing}. */
+    public void checkSplit(EstablishedIdentity own, List<Endpoint> members) {
+        if (System.nanoTime() - splitCheckNanos < 0) {
+            return;
+        }
+        splitCheckNanos = System.nanoTime() + SPLIT_INTERVAL.toNanos();
+        try {
+            Map<String, HelloReply> replies =
+                    members.containsAll(settings.peers().values()) ? Map.of() : peers.askAll("");
+            List<String> rivals = replies.values().stream()
+                    .filter(reply -> reply.leading() && !reply.clusterId().equals(own.clusterId()))
+                    .map(HelloReply::nodeId)
+                    .toList();
+            if (rivals.isEmpty()) {
+                troubles.withdraw(SPLIT);
+                return;
+            }
+            String warning = SplitCluster.warning(rivals);
+            if (!troubles.isReported(SPLIT)) {
+                LOG.error("{}", warning);
+            }
+            troubles.report(SPLIT, warning);
+        } catch (StartCancelledException e) {
+            LOG.debug("this node is stopping", e);
         }
     }
 

@@ -30,6 +30,9 @@ public final class PeerStateReply {
     /** The first release does not send this field. */
     private String lastAddress = "";
 
+    /** Releases before 0.6.0 do not send this field. */
+    private long clockMillis;
+
     /** For {@link MessageSerializer}. */
     PeerStateReply() {}
 
@@ -82,6 +85,17 @@ public final class PeerStateReply {
     /** Returns the Raft address at which the node was last a member, or "" if it does not know. */
     public String lastAddress() {
         return lastAddress;
+    }
+
+    /** Sets {@link #clockMillis}, and returns this response. */
+    public PeerStateReply withClock(long millis) {
+        clockMillis = millis;
+        return this;
+    }
+
+    /** Returns the time by the node's own clock, in milliseconds since the epoch, or 0. */
+    public long clockMillis() {
+        return clockMillis;
     }
 
     public String groupId() {

@@ -1,5 +1,6 @@
 package io.tidemark.raft.start;
 
+import io.tidemark.core.report.SplitCluster;
 import java.nio.file.Path;
 
 /** Thrown when the data directory and the configured peers belong to different clusters. */
@@ -17,6 +18,9 @@ public final class ForeignClusterException extends StoreStartException {
     public enum Relation {
         /** The clusters have no known relation. */
         UNRELATED(". Correct the peers in the settings, or give this node its own directory."),
+
+        /** Both clusters were created to replace the same one. */
+        SIBLING(". A restore or recovery must run on only one node. " + SplitCluster.REMEDY + "."),
 
         /** The peer's cluster replaced the directory's cluster, by a restore or a recovery. */
         SUCCESSOR(", which replaced this node's cluster. This node's data is out of date. Move its data directory"

@@ -21,6 +21,8 @@ import java.nio.file.Path;
  *   backup.tmp                 a backup for an older client; deleted once it is written and open
  *   history/                   the history store; derived data, which the node can rebuild
  *   history.import             exported history; deleted once it is imported
+ *   misdated                   the periods whose changes a wrong clock has misdated, if there are any
+ *   gain.json                  a week's figures for the report on the brokers
  *   raft/meta/raft-meta        term and vote
  *   raft/meta/log-end          how far the log was fsynced
  *   raft/snapshot/             JRaft's snapshots
@@ -81,6 +83,10 @@ public record DataDirectory(Path root, Path logPath) {
 
     public Path historyImportFile() {
         return root.resolve("history.import");
+    }
+
+    public Path misdatedFile() {
+        return root.resolve("misdated");
     }
 
     public Path raft() {

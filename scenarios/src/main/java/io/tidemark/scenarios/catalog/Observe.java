@@ -9,6 +9,7 @@ import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import java.util.regex.Pattern;
 record Observe() implements Scenario {
 
     private static final String MODE = "tidemarkMode";
-    private static final Pattern SAVED = Pattern.compile("would have saved (\\d+) repeated messages");
+    private static final Pattern SAVED = Pattern.compile("would have saved (\\d+) repeated messages for");
 
     /** What each of the three crashes added to a side's tally. */
     private record Crashes(Tally observing, Tally full, Tally back) {}
@@ -93,6 +94,10 @@ record Observe() implements Scenario {
 
     private static void checkEstimate(Stage stage, Broker broker, int duplicates) throws InterruptedException {
         Report report = stage.report();
+        Tidemark.awaitValue(
+                "the count",
+                () -> SAVED.matcher(String.join("\n", broker.log())).find(),
+                true);
         Optional<MatchResult> line =
                 SAVED.matcher(String.join("\n", broker.log())).results().findFirst();
         int saved = line.map(found -> Integer.parseInt(found.group(1))).orElse(0);

@@ -46,12 +46,12 @@ public record LiveFigure(Failure failure) implements Scenario {
 
         Kill full = kill(report, deployment, verdicts, Verdict.PROTECTED);
         compare(report, "repeats with Tidemark", full.forecast().repeatsWith(), full.repeated());
-        TakeoverRecord record = checkRecord(report, verdicts, full, "protected");
+        checkRecord(report, verdicts, full, "protected");
         compare(
                 report,
-                "repeats avoided, by the record",
+                "repeats avoided, by the report",
                 full.forecast().repeatsWithout() - full.forecast().repeatsWith(),
-                record.avoided());
+                GainFigure.avoided(stage));
 
         // The killed broker is the next successor.
         full.master().set("tidemarkMode", "observe");
@@ -104,7 +104,7 @@ public record LiveFigure(Failure failure) implements Scenario {
                 Math.abs(predicted - actual) <= tolerance);
     }
 
-    private static TakeoverRecord checkRecord(Report report, VerdictWatch verdicts, Kill kill, String outcome)
+    private static void checkRecord(Report report, VerdictWatch verdicts, Kill kill, String outcome)
             throws TidemarkException {
         List<TakeoverRecord> records = verdicts.takeRecords();
         Report.requireEqual("the number of takeover records in " + records, records.size(), 1);
@@ -114,6 +114,5 @@ public record LiveFigure(Failure failure) implements Scenario {
                 "the history has the takeover from %s to %s: %s".formatted(record.from(), record.to(), record),
                 record.equals(new TakeoverRecord(
                         event, kill.master().address(), kill.successor().address(), record.avoided(), outcome)));
-        return record;
     }
 }

@@ -65,6 +65,7 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
                 new ReadingScenario(
                         "lag-reading", Distribution.V5_5, Runtime.version().feature()),
                 new ReadingScenario("lag-reading-" + Distribution.V4_9.version(), Distribution.V4_9, 8),
+                new SurprisesScenario(),
                 new PilotScenario());
     }
 

@@ -59,7 +59,7 @@ final class PilotScenario implements Scenario {
             Tidemark.awaitValue(
                     "a group at stake",
                     () -> {
-                        observer.admin().commit("billing", "billing", 0, offset.incrementAndGet() % 100);
+                        observer.admin().pull("billing", "billing", 0, offset.incrementAndGet() % 100, 1, true);
                         Stake stake = stage.tidemark()
                                 .client()
                                 .checkBrokerCoverage()
@@ -74,18 +74,19 @@ final class PilotScenario implements Scenario {
                     "the restart", () -> run(groups, "brokers report", 0).contains("would have been avoided"), true);
             requireTexts(
                     run(groups, "brokers report", 0),
-                    "Covered: 1 of 2 brokers",
+                    "broker-b NOT COVERED",
                     "billing broker-a",
                     "broker-a restarted at");
         });
         stage.report().check("a retired broker stays out, and the member remembers that", () -> {
             run(groups, "brokers retire broker-b --execute", 0);
             run(groups, "brokers check --allow-observing --wait 1m", 0);
+            groups.requireDescription("billing", "broker-b has no plug-in");
             Tidemark.awaitValue("the file", () -> Files.exists(observer.store().resolve("tidemark.retired")), true);
         });
     }
 
-    private static Broker broker(Stage stage, String name, Distribution release) throws IOException {
+    static Broker broker(Stage stage, String name, Distribution release) throws IOException {
         JavaRuntime java = release == Distribution.V4_9 ? JavaRuntime.find(8) : JavaRuntime.current();
         Installation installation = new Installation(stage.directory().resolve(name), release, java);
         Broker broker = stage.own(new Broker(installation, name, stage.nameServer(), stage.remoting()));
@@ -94,8 +95,7 @@ final class PilotScenario implements Scenario {
     }
 
     /** Returns what a command has printed, on one line. */
-    private static String run(GroupStage groups, String arguments, int exitCode)
-            throws IOException, InterruptedException {
+    static String run(GroupStage groups, String arguments, int exitCode) throws IOException, InterruptedException {
         return groups.tools()
                 .shell("tidemark " + arguments + " 2>&1", exitCode)
                 .out()

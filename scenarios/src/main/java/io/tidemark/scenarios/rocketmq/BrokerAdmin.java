@@ -46,12 +46,19 @@ public final class BrokerAdmin {
     }
 
     public void createTopic(String topic, int queues) throws IOException {
+        createTopic(topic, queues, "");
+    }
+
+    /** Creates a topic with attributes, such as "+cleanup.policy=COMPACTION". */
+    public void createTopic(String topic, int queues, String attributes) throws IOException {
         remoting.call(
                 address,
                 RequestCode.UPDATE_AND_CREATE_TOPIC,
                 Map.of(
                         "topic",
                         topic,
+                        "attributes",
+                        attributes,
                         "defaultTopic",
                         "TBW102",
                         "readQueueNums",

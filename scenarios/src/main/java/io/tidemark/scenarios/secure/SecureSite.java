@@ -152,7 +152,7 @@ public final class SecureSite implements Scenario {
                 browser.show(login);
                 browser.awaitText("#overview-brokers", "broker-a");
                 browser.awaitText("#overview-groups", GROUP);
-                browser.awaitText("#headline", "The cluster is healthy");
+                browser.awaitText("#headline", "broker-a is observing");
             }
         });
         String scrape = recipe.next("/metrics");

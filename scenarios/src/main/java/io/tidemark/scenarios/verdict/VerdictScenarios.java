@@ -1,8 +1,11 @@
 package io.tidemark.scenarios.verdict;
 
 import io.tidemark.scenarios.duplicates.Failure;
+import io.tidemark.scenarios.duplicates.GainFigure;
 import io.tidemark.scenarios.duplicates.LiveFigure;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.traffic.Protocol;
+import io.tidemark.scenarios.traffic.Workload;
 import java.util.List;
 
 /** The list of the scenarios that show that {@code tidemark brokers check} is right. */
@@ -28,6 +31,12 @@ public final class VerdictScenarios {
                 new Releases(),
                 new RenamedMembers(),
                 new LiveFigure(Failure.CONTROLLER),
-                new LiveFigure(Failure.RESTART));
+                new LiveFigure(Failure.RESTART),
+                new GainFigure("gain-restarted", Workload.PLAIN, Protocol.PULL, true),
+                new GainFigure("gain-surviving", Workload.PLAIN, Protocol.PULL, false),
+                new GainFigure("gain-pop", Workload.PLAIN, Protocol.POP, false),
+                new GainFigure("gain-delayed", Workload.DELAYED, Protocol.PULL, false),
+                new GainFigure("gain-timer", Workload.TIMER, Protocol.PULL, false),
+                new GainFigure("gain-checked", Workload.CHECKED, Protocol.PULL, false));
     }
 }

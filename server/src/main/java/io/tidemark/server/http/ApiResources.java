@@ -2,8 +2,10 @@ package io.tidemark.server.http;
 
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
+import io.tidemark.core.report.SiteReport;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.server.remoting.LocalRequests;
@@ -26,17 +28,19 @@ public final class ApiResources {
     }
 
     /** Returns a node's API resources by path. */
-    public static Map<String, HttpResource> of(OffsetStore store, LocalRequests requests, List<ShownSetting> settings) {
+    public static Map<String, HttpResource> of(
+            OffsetStore store, LocalRequests requests, List<ShownSetting> settings, String defaultBroker) {
         RemotingResponses responses = new RemotingResponses(requests);
         ApiResources resources = new ApiResources(store, responses, settings);
         GroupResources groups = new GroupResources(responses);
-        LagResources lag = new LagResources(responses);
-        HistoryResources history = new HistoryResources(responses);
+        LagResources lag = new LagResources(responses, defaultBroker);
+        HistoryResources history = new HistoryResources(responses, defaultBroker);
         return Map.<String, HttpResource>ofEntries(
                 Map.entry("/api/v1/cluster", new ClusterResource(store)),
                 Map.entry("/api/v1/brokers", resources::brokers),
                 Map.entry("/api/v1/brokers/history/", history::eventsOfBroker),
                 Map.entry("/api/v1/verdicts", resources::verdicts),
+                Map.entry("/api/v1/report", resources::report),
                 Map.entry("/api/v1/groups", groups::list),
                 Map.entry("/api/v1/groups/", groups::describe),
                 Map.entry("/api/v1/lag", lag::list),
@@ -68,6 +72,16 @@ public final class ApiResources {
                 ExtFields.EMPTY,
                 reply,
                 response -> VerdictListBody.decode(response.body()));
+    }
+
+    private void report(HttpRequest request, HttpReply reply) throws IOException {
+        request.requireKnown(FieldName.REPORT);
+        responses.ask(
+                request.requester(),
+                RequestCode.CHECK_BROKERS,
+                ExtFields.of(FieldName.REPORT, request.extFields().build().getOr(FieldName.REPORT, "failovers")),
+                reply,
+                response -> SiteReport.decode(response.body()).orElseThrow());
     }
 
     private record Snapshots(

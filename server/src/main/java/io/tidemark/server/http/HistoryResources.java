@@ -1,5 +1,7 @@
 package io.tidemark.server.http;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tidemark.core.protocol.BookmarkListBody;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.ExtFields;
@@ -7,16 +9,23 @@ import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.SamplesBody;
+import io.tidemark.core.report.BrokerEvent;
+import io.tidemark.core.report.BrokerNote;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Events, a group's samples and past offsets, and the bookmarks. Each is served as the client port's request. */
 final class HistoryResources {
 
     private final RemotingResponses responses;
+    private final String defaultBroker;
 
-    HistoryResources(RemotingResponses responses) {
+    HistoryResources(RemotingResponses responses, String defaultBroker) {
+        this.defaultBroker = defaultBroker;
         this.responses = responses;
     }
 
@@ -26,8 +35,46 @@ final class HistoryResources {
             long revision,
             long knownSinceMillis,
             boolean complete,
-            List<EventsBody.Event> events,
+            List<Shown> events,
             @Nullable String next) {}
+
+    /**
+     * An event with its wording.
+     *
+     * @param title "" if the event is part of another one's row
+     * @param row null unless the event is a broker's
+     */
+    record Shown(
+            @JsonUnwrapped EventsBody.Event event,
+            String title,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            BrokerEvent row) {}
+
+    static List<Shown> shown(List<EventsBody.Event> events, String defaultBroker) {
+        Map<Long, BrokerEvent.Source> ofBrokers = new LinkedHashMap<>();
+        events.stream()
+                .filter(event -> event.kind().equals("CLAIM") && event.group().isEmpty())
+                .forEach(event -> BrokerEvent.brokerOf(event.subject(), defaultBroker)
+                        .ifPresent(broker -> ofBrokers.put(
+                                event.revision(),
+                                new BrokerEvent.Source(event.revision(), event.timeMillis(), broker, event.reason()))));
+        Map<Long, BrokerEvent> rows = BrokerEvent.join(List.copyOf(ofBrokers.values())).stream()
+                .collect(Collectors.toMap(BrokerEvent::revision, row -> row));
+        return events.stream()
+                .map(event -> {
+                    BrokerEvent row = rows.get(event.revision());
+                    return new Shown(
+                            event,
+                            row != null
+                                    ? row.headline()
+                                    : ofBrokers.containsKey(event.revision())
+                                            ? ""
+                                            : BrokerNote.title(event.kind(), event.reason()),
+                            row);
+                })
+                .toList();
+    }
 
     private record Samples(
             long timeMillis,
@@ -80,7 +127,7 @@ final class HistoryResources {
                     revision(response),
                     body.knownSinceMillis(),
                     body.complete(),
-                    body.events(),
+                    shown(body.events(), defaultBroker),
                     RemotingResponses.next(body.next()));
         });
     }

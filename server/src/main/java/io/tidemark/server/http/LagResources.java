@@ -8,6 +8,7 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.report.GroupAdvice;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class LagResources {
 
     private final RemotingResponses responses;
+    private final String defaultBroker;
 
-    LagResources(RemotingResponses responses) {
+    LagResources(RemotingResponses responses, String defaultBroker) {
+        this.defaultBroker = defaultBroker;
         this.responses = responses;
     }
 
@@ -43,7 +46,8 @@ final class LagResources {
             @Nullable String next,
             long unknown,
             List<GroupLagBody.Position> queuesWithoutOffset,
-            long losing) {}
+            long losing,
+            List<GroupAdvice.Step> steps) {}
 
     void list(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown(
@@ -54,6 +58,7 @@ final class LagResources {
                 FieldName.STATUS,
                 FieldName.LOSING,
                 FieldName.SORT,
+                FieldName.REVERSE,
                 FieldName.AFTER,
                 FieldName.MAX,
                 FieldName.CONSISTENCY);
@@ -86,6 +91,7 @@ final class LagResources {
                 FieldName.STATUS,
                 FieldName.LOSING,
                 FieldName.SORT,
+                FieldName.REVERSE,
                 FieldName.AFTER,
                 FieldName.MAX,
                 FieldName.CONSISTENCY);
@@ -107,7 +113,8 @@ final class LagResources {
                             RemotingResponses.next(body.next()),
                             body.unknown(),
                             body.queuesWithoutOffset(),
-                            losing(response.extFields()));
+                            losing(response.extFields()),
+                            GroupAdvice.of(List.of(body), defaultBroker));
                 });
     }
 }

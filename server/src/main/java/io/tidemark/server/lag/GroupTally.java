@@ -210,6 +210,13 @@ public final class GroupTally {
         return rows;
     }
 
+    /** The lag of a group also falls while one queue is stuck, or by a reset, but it then never reaches 0. */
+    private GroupRates possible(GroupRates rates) {
+        boolean isStuck =
+                status == GroupStatus.STALLED || status == GroupStatus.STOPPED || (consumers() == 0 && lag() > 0);
+        return isStuck ? new GroupRates(rates.inPerSecond(), rates.outPerSecond(), UNKNOWN) : rates;
+    }
+
     LagSample.Group sample(GroupRates rates, LagLimit limit) {
         return new LagSample.Group(
                 group,
@@ -223,7 +230,7 @@ public final class GroupTally {
                 expired,
                 new LagSample.Reading(
                         uncommitted,
-                        rates,
+                        possible(rates),
                         limit,
                         causes == null ? Set.of() : causes.topicsByToken().keySet()));
     }
@@ -260,6 +267,6 @@ public final class GroupTally {
                 uncommitted == 0 ? null : uncommitted,
                 rates.isKnown() ? rates.inPerSecond() : null,
                 rates.isKnown() ? rates.outPerSecond() : null,
-                orNull(rates.catchUpMillis()));
+                orNull(possible(rates).catchUpMillis()));
     }
 }

@@ -73,7 +73,7 @@ public final class Lag implements AutoCloseable {
 
     /** @param store a store that does not have to be open yet */
     public Lag(OffsetStore store, MeteredGroups metered) {
-        this(store, metered, System::currentTimeMillis, System::nanoTime);
+        this(store, metered, store::nowMillis, System::nanoTime);
     }
 
     Lag(OffsetStore store, MeteredGroups metered, LongSupplier wallMillis, LongSupplier nanoClock) {

@@ -2,6 +2,7 @@ package io.tidemark.server.lag;
 
 import io.tidemark.core.spelling.GroupPattern;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The settings that decide which groups get metrics of their own, and their limits on lag.
@@ -19,6 +20,14 @@ public record MeteredGroups(
 
     /** The limit of the groups that match a pattern. */
     public record Limit(GroupPattern groups, LagLimit limit) {}
+
+    /** Returns a line for each pattern that is probably mistaken. */
+    public List<String> warnings() {
+        return Stream.of(included, excluded, limits.stream().map(Limit::groups).toList())
+                .flatMap(List::stream)
+                .flatMap(pattern -> pattern.warning().stream())
+                .toList();
+    }
 
     boolean covers(String group) {
         return GroupPattern.anyMatches(included, group) && !GroupPattern.anyMatches(excluded, group);

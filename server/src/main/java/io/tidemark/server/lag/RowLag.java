@@ -54,6 +54,7 @@ public final class RowLag {
     private final List<Backlog> backlogs;
     private final long activeMillis;
     private final @Nullable LaggingRow beforeRestart;
+    private final List<Queue> queuesBeforeRestart;
 
     RowLag(String key, OffsetRow offsets, BrokerReport broker, long nowMillis, long nowNanos) {
         Report report = broker.latest();
@@ -74,6 +75,8 @@ public final class RowLag {
         this.backlogs = lagging == null ? List.of() : lagging.backlogs();
         this.activeMillis = lagging == null ? QueueReportBody.NONE : lagging.activeMillis();
         Report before = lagging == null ? null : broker.beforeRestart();
+        this.queuesBeforeRestart =
+                before == null ? List.of() : before.body().topics().getOrDefault(RowKey.topic(key), List.of());
         this.beforeRestart = before == null ? null : before.body().rows().get(RowKey.topicAtGroup(key));
     }
 
@@ -249,6 +252,7 @@ public final class RowLag {
         if (isRestricted(queue)
                 || reported == LagCause.BROADCASTING
                 || (reported == LagCause.UNSUBSCRIBED && (stalled || status == GroupStatus.STOPPED))
+                || reported == LagCause.STALE_LOCK
                 || (stalled && isUnassigned(queue))) {
             return reported;
         } else if (!details.filters().isEmpty()) {
@@ -359,7 +363,20 @@ public final class RowLag {
                 : stuck(i, backlog, row.activeMillis());
     }
 
-    private static GroupStatus trend(Queue queue, Backlog backlog) {
+    /** A new master has no earlier lag for 30 s. Meanwhile, a queue that lagged does so unless it has halved its lag. */
+    private GroupStatus trend(Queue queue, Backlog backlog) {
+        Backlog before =
+                beforeRestart == null ? null : find(beforeRestart.backlogs(), queue.queueId(), Backlog::queueId);
+        Queue queueBefore = find(queuesBeforeRestart, queue.queueId(), Queue::queueId);
+        return before != null
+                        && queueBefore != null
+                        && backlog.earlierLag() == 0
+                        && queue.end() - backlog.offset() >= before.earlierLag() / 2
+                ? measuredTrend(queueBefore, before)
+                : measuredTrend(queue, backlog);
+    }
+
+    private static GroupStatus measuredTrend(Queue queue, Backlog backlog) {
         // The lag of a healthy consumer also rises and falls, but that consumer has long passed the earlier end.
         // That end is 30 to 60 s old, so without the age a consumer in that range would alternate between two statuses.
         boolean behind = backlog.consumed() < backlog.earlierLag()

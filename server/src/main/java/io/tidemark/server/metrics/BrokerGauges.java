@@ -47,7 +47,7 @@ final class BrokerGauges {
 
     /** Takes a new sample, and removes the series of forgotten brokers. */
     void refresh() {
-        List<Broker> brokers = BrokerStates.of(store.claims(), names, System.currentTimeMillis());
+        List<Broker> brokers = BrokerStates.of(store.claims(), names, store.nowMillis());
         set(attached, brokers, broker -> broker.attached() ? 1 : 0);
         set(lastWriteAge, brokers, broker -> broker.lastWriteAgeMillis() / 1e3);
         set(epoch, brokers, Broker::epoch);

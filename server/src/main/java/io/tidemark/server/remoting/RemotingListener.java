@@ -92,7 +92,7 @@ public final class RemotingListener implements AutoCloseable {
         this.access = access;
         this.audit = new AuditLog(store);
         BrokerNames brokers = new BrokerNames(brokerName);
-        this.members = new BrokerMembers(store::claims, brokers);
+        this.members = new BrokerMembers(store, brokers);
         this.router = new RequestRouter(
                 RequestHandlers.of(store, lag, members, brokers, clientAddress, scans, access),
                 access,

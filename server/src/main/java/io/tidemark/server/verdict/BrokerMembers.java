@@ -10,6 +10,8 @@ import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Verdicts;
+import io.tidemark.core.report.BrokerFacts;
+import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerStates;
@@ -26,7 +28,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,14 @@ public final class BrokerMembers {
     /** Enough for about 7,000 healthy members. */
     static final long BYTES_MAX = 8 << 20;
 
-    private final Supplier<List<Claim>> claims;
+    /** An operator's move is no progress, but a slave's table lacks it until its next copy, which can take a minute. */
+    private static final long OPERATED_MILLIS = 65_000;
+
+    /** How long a restarted node may take to replay a broker's claim, or to hear from a member. */
+    private static final long START_MILLIS = 60_000;
+
+    private final OffsetStore store;
+
     private final BrokerNames names;
     private final LongSupplier monotonicMillis;
 
@@ -60,18 +68,21 @@ public final class BrokerMembers {
     // Guarded by this.
     private final Map<String, Roster> rosters = new HashMap<>();
     private final Map<String, Takeovers> takeovers = new HashMap<>();
+    private final Map<String, Stakes> stakes = new HashMap<>();
     private final Neighbourhood neighbourhood = new Neighbourhood();
     private long expiredAtMillis;
+    private long restoredMillis;
 
     /** Invariant: the sum over {@link #rosters}. */
     private long bytes;
 
-    public BrokerMembers(Supplier<List<Claim>> claims, BrokerNames names) {
-        this(claims, names, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    public BrokerMembers(OffsetStore store, BrokerNames names) {
+        this(store, names, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
-    BrokerMembers(Supplier<List<Claim>> claims, BrokerNames names, LongSupplier monotonicMillis) {
-        this.claims = claims;
+    BrokerMembers(OffsetStore store, BrokerNames names, LongSupplier monotonicMillis) {
+        this.store = store;
+        this.restoredMillis = monotonicMillis.getAsLong();
         this.names = names;
         this.monotonicMillis = monotonicMillis;
         this.expiredAtMillis = monotonicMillis.getAsLong();
@@ -130,7 +141,7 @@ public final class BrokerMembers {
     /** Returns the totals of every broker that has a claim, by the name that clients see. */
     public synchronized Map<String, Takeovers> takeovers() {
         Map<String, Takeovers> totals = new HashMap<>();
-        claims.get()
+        store.claims()
                 .forEach(claim ->
                         totals.put(names.told(claim.broker()), takeovers.getOrDefault(claim.broker(), Takeovers.NONE)));
         return totals;
@@ -143,12 +154,14 @@ public final class BrokerMembers {
 
     /** As {@link #verdicts}, with the exceptions to each. */
     public List<BrokerCheck> checks() {
-        Map<String, Verdicts.Claim> claimed = new HashMap<>();
-        for (BrokerListBody.Broker state : BrokerStates.of(claims.get(), names, System.currentTimeMillis())) {
-            claimed.put(
-                    state.defaultBroker() ? "" : state.broker(),
-                    new Verdicts.Claim(state.token(), state.owner(), state.attached(), state.observing()));
-        }
+        return facts().stream().map(BrokerFacts::check).toList();
+    }
+
+    /** As {@link #checks}, with all else that the report needs. */
+    public List<BrokerFacts> facts() {
+        Map<String, BrokerListBody.Broker> claimed = new HashMap<>();
+        BrokerStates.of(store.claims(), names, store.nowMillis())
+                .forEach(state -> claimed.put(state.defaultBroker() ? "" : state.broker(), state));
         Set<String> brokers = new HashSet<>(claimed.keySet());
         List<BrokerCheck> notCovered;
         synchronized (this) {
@@ -157,17 +170,39 @@ public final class BrokerMembers {
             notCovered = neighbourhood.notCovered(
                     brokers.stream().map(names::told).collect(Collectors.toSet()), expiredAtMillis);
         }
-        return Stream.concat(brokers.stream().map(broker -> check(broker, claimed.get(broker))), notCovered.stream())
-                .sorted(Comparator.comparing(check -> check.verdict().broker()))
+        return Stream.concat(
+                        brokers.stream().map(broker -> factsOf(broker, claimed.get(broker))),
+                        notCovered.stream().map(BrokerFacts::new))
+                .sorted(Comparator.comparing(facts -> facts.check().verdict().broker()))
                 .toList();
     }
 
-    private synchronized BrokerCheck check(String broker, Verdicts.@Nullable Claim claim) {
+    /** Returns the brokers that have no plug-in on purpose, given the result of {@link #facts}. */
+    public synchronized List<String> retired(List<BrokerFacts> listed) {
+        return neighbourhood.retired(
+                listed.stream().map(facts -> facts.check().verdict().broker()).collect(Collectors.toSet()));
+    }
+
+    synchronized Map<String, Stakes> stakes() {
+        return Map.copyOf(stakes);
+    }
+
+    synchronized void restore(Map<String, Stakes> saved) {
+        stakes.putAll(saved);
+        restoredMillis = monotonicMillis.getAsLong();
+    }
+
+    private synchronized BrokerFacts factsOf(String broker, BrokerListBody.@Nullable Broker claim) {
         Roster roster = rosters.getOrDefault(broker, new Roster());
         long before = roster.bytes();
-        BrokerCheck check = roster.check(names.told(broker), claim, monotonicMillis.getAsLong());
+        BrokerCheck check = roster.check(
+                names.told(broker),
+                claim == null
+                        ? null
+                        : new Verdicts.Claim(claim.token(), claim.owner(), claim.attached(), claim.observing()),
+                monotonicMillis.getAsLong());
         bytes += roster.bytes() - before;
-        return check;
+        return stakes.getOrDefault(broker, Stakes.NONE).addTo(check, claim, store.nowMillis());
     }
 
     private synchronized boolean keep(String broker, MemberReport report, int bodyBytes) {
@@ -182,6 +217,10 @@ public final class BrokerMembers {
         if (kept) {
             rosters.put(broker, roster);
             neighbourhood.add(report, nowMillis);
+            if (roster.isTypical(report, nowMillis)
+                    && Math.abs(store.nowMillis() - store.operatedMillis(broker)) >= OPERATED_MILLIS) {
+                stakes.put(broker, stakes.getOrDefault(broker, Stakes.NONE).plus(report, store.nowMillis()));
+            }
         }
         return kept;
     }
@@ -191,7 +230,7 @@ public final class BrokerMembers {
         if (roster != null) {
             roster.retire(monotonicMillis.getAsLong());
             expire();
-        } else if (claims.get().stream().noneMatch(claim -> claim.broker().equals(broker))) {
+        } else if (store.claims().stream().noneMatch(claim -> claim.broker().equals(broker))) {
             neighbourhood.retire(names.told(broker));
         }
     }
@@ -204,12 +243,15 @@ public final class BrokerMembers {
     /** Releases the brokers that have neither a claim nor a reporting member. */
     private synchronized void expire() {
         expiredAtMillis = monotonicMillis.getAsLong();
-        Set<String> claimed = claims.get().stream().map(Claim::broker).collect(Collectors.toSet());
+        Set<String> claimed = store.claims().stream().map(Claim::broker).collect(Collectors.toSet());
         rosters.entrySet()
                 .removeIf(entry ->
                         !claimed.contains(entry.getKey()) && !entry.getValue().hasLiveMember(expiredAtMillis));
         neighbourhood.expire(expiredAtMillis);
         takeovers.keySet().removeIf(broker -> !claimed.contains(broker) && !rosters.containsKey(broker));
+        if (expiredAtMillis - restoredMillis >= START_MILLIS) {
+            stakes.keySet().removeIf(broker -> !claimed.contains(broker) && !rosters.containsKey(broker));
+        }
         bytes = rosters.values().stream().mapToLong(Roster::bytes).sum();
     }
 

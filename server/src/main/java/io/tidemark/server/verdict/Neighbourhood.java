@@ -66,6 +66,14 @@ final class Neighbourhood {
         brokers.values().removeIf(broker -> nowMillis - broker.namedMillis >= KEPT_MILLIS);
     }
 
+    /** Returns the retired brokers that are not known to have the plug-in. */
+    List<String> retired(Set<String> covered) {
+        return brokers.entrySet().stream()
+                .filter(broker -> broker.getValue().isRetired && !covered.contains(broker.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** Returns the checks of the brokers that are neither known to have the plug-in nor retired. */
     List<BrokerCheck> notCovered(Set<String> covered, long nowMillis) {
         return brokers.entrySet().stream()

@@ -28,8 +28,6 @@ final class Roster {
     /** By address, in the order of their first reports. */
     private final Map<String, Seat> seats = new LinkedHashMap<>();
 
-    private final Stakes stakes = new Stakes();
-
     /** Since when reports have arrived without a gap. */
     private long listeningSinceMillis;
 
@@ -95,10 +93,15 @@ final class Roster {
         seat.report = report;
         seat.receivedMillis = nowMillis;
         seat.bytes = bytes;
-        if (seat.previousSession.isEmpty() || nowMillis - seat.restartedMillis >= CATCH_UP_MILLIS) {
-            stakes.add(report, nowMillis);
-        }
         return true;
+    }
+
+    /** Whether a report that has just been added is its member's latest, and shows its usual state. */
+    boolean isTypical(MemberReport report, long nowMillis) {
+        Seat seat = seats.get(report.address());
+        return seat != null
+                && seat.report.equals(report)
+                && (seat.previousSession.isEmpty() || nowMillis - seat.restartedMillis >= CATCH_UP_MILLIS);
     }
 
     /** A member that first reports after another's last report is that member at a new address, as with a pod. */
@@ -150,7 +153,7 @@ final class Roster {
         return new BrokerCheck(
                 verdict,
                 Coverage.of(reports),
-                verdict.verdict() == Verdict.PROTECTED || (settled && Verdicts.onlyObserves(verdict, reports)),
-                stakes.summary(nowMillis));
+                verdict.verdict() == Verdict.PROTECTED || Verdicts.onlyObserves(verdict, reports),
+                null);
     }
 }

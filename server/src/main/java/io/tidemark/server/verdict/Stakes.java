@@ -1,18 +1,26 @@
 package io.tidemark.server.verdict;
 
+import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Stake;
+import io.tidemark.core.report.BrokerFacts;
+import io.tidemark.core.report.Repeats;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Sums the repeats that one broker's members forecast, by day, for a week. Times are from a monotonic clock. Not thread-safe. */
-final class Stakes {
+/** Sums the repeats that one broker's members forecast, by day, for a week. Times are in milliseconds since the epoch. Immutable. */
+record Stakes(List<Day> days) {
+    static final Stakes NONE = new Stakes(List.of());
+
     private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
     private static final int DAYS = 7;
     private static final int GROUPS_SHOWN = 10;
@@ -20,17 +28,20 @@ final class Stakes {
     /** A day keeps the groups with the highest sums. One that enters later can therefore be underestimated. */
     private static final int GROUPS_KEPT = 24;
 
-    private final Deque<Day> days = new ArrayDeque<>();
+    Stakes {
+        days = List.copyOf(days);
+    }
 
-    private record Sum(long total, long peak) {
-        static final Sum NONE = new Sum(0, 0);
-
-        static Sum of(long value) {
-            return new Sum(value, value);
+    record Sum(long total, long peak, long peakMillis) {
+        static Sum of(long value, long millis) {
+            return new Sum(value, value, millis);
         }
 
         Sum plus(Sum other) {
-            return new Sum(total + Math.min(other.total, Long.MAX_VALUE - total), Math.max(peak, other.peak));
+            return new Sum(
+                    total + Math.min(other.total, Long.MAX_VALUE - total),
+                    Math.max(peak, other.peak),
+                    other.peak > peak ? other.peakMillis : peakMillis);
         }
 
         long mean(long samples) {
@@ -38,77 +49,89 @@ final class Stakes {
         }
     }
 
-    private static final class Day {
-        final long startMillis;
-        final Map<String, Sum> groups = new HashMap<>();
-        long samples;
+    /** The sums without Tidemark and with it. */
+    record Pair(long samples, Sum without, Sum with) {
+        static final Pair NONE = new Pair(0, Sum.of(0, 0), Sum.of(0, 0));
 
-        /** The samples that divide their figure among groups, which those of older jars do not. */
-        long groupSamples;
+        static Pair of(long without, long with, long millis) {
+            return new Pair(1, Sum.of(without, millis), Sum.of(with, millis));
+        }
 
-        Sum without = Sum.NONE;
-        Sum with = Sum.NONE;
+        Pair plus(Pair other) {
+            return new Pair(samples + other.samples, without.plus(other.without), with.plus(other.with));
+        }
 
-        Day(long startMillis) {
-            this.startMillis = startMillis;
+        Repeats repeats() {
+            return new Repeats(without.mean(samples), without.peak, without.peakMillis, with.mean(samples), with.peak);
+        }
+    }
+
+    /** @param groupSamples the samples that divide their figure among groups, which those of older jars do not */
+    record Day(long startMillis, Pair restarted, Pair running, long groupSamples, Map<String, Sum> groups) {
+        Day plus(Day later) {
+            Map<String, Sum> all = new HashMap<>(groups);
+            later.groups.forEach((group, sum) -> all.merge(group, sum, Sum::plus));
+            return new Day(
+                    startMillis,
+                    restarted.plus(later.restarted),
+                    running.plus(later.running),
+                    groupSamples + later.groupSamples,
+                    highest(all, GROUPS_KEPT).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
         }
     }
 
     /** Adds a report's figures. A master has none while a slave would take over. */
-    void add(MemberReport report, long nowMillis) {
+    Stakes plus(MemberReport report, long nowMillis) {
         MemberReport.Forecast forecast = report.forecast();
         if (report.stopping() || forecast.repeatsWithout() < 0 || forecast.repeatsWith() < 0) {
-            return;
+            return this;
         }
-        expire(nowMillis);
-        if (days.isEmpty() || nowMillis - days.getLast().startMillis >= DAY_MILLIS) {
-            days.addLast(new Day(nowMillis));
-        }
-        Day day = days.getLast();
-        day.samples++;
-        day.groupSamples +=
-                forecast.repeatsWithout() == 0 || !report.topGroups().isEmpty() ? 1 : 0;
-        day.without = day.without.plus(Sum.of(forecast.repeatsWithout()));
-        day.with = day.with.plus(Sum.of(forecast.repeatsWith()));
-        report.topGroups().forEach((group, repeats) -> day.groups.merge(group, Sum.of(repeats), Sum::plus));
-        if (day.groups.size() > GROUPS_KEPT) {
-            day.groups
-                    .keySet()
-                    .retainAll(highest(day.groups, GROUPS_KEPT)
-                            .map(Map.Entry::getKey)
-                            .toList());
-        }
+        MemberReport.Running running = report.running();
+        Day sample = new Day(
+                nowMillis,
+                Pair.of(forecast.repeatsWithout(), forecast.repeatsWith(), nowMillis),
+                running == null ? Pair.NONE : Pair.of(running.without(), running.with(), nowMillis),
+                running != null
+                                || forecast.repeatsWithout() == 0
+                                || !report.topGroups().isEmpty()
+                        ? 1
+                        : 0,
+                report.topGroups().entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, group -> Sum.of(group.getValue(), nowMillis))));
+        Deque<Day> week = week(nowMillis).collect(Collectors.toCollection(ArrayDeque::new));
+        week.add(
+                week.isEmpty() || nowMillis - week.getLast().startMillis >= DAY_MILLIS
+                        ? sample
+                        : week.removeLast().plus(sample));
+        return new Stakes(List.copyOf(week));
     }
 
-    /** Returns null if there is no figure. */
-    @Nullable
-    Stake summary(long nowMillis) {
-        expire(nowMillis);
-        if (days.isEmpty()) {
-            return null;
+    /** Completes a check with the week's figures, if there are any. */
+    BrokerFacts addTo(BrokerCheck check, BrokerListBody.@Nullable Broker claim, long nowMillis) {
+        Day week = week(nowMillis).reduce(Day::plus).orElse(null);
+        if (week == null) {
+            return new BrokerFacts(check, claim, null, 0);
         }
-        long samples = days.stream().mapToLong(day -> day.samples).sum();
-        long groupSamples = days.stream().mapToLong(day -> day.groupSamples).sum();
-        Sum without = days.stream().map(day -> day.without).reduce(Sum.NONE, Sum::plus);
-        Sum with = days.stream().map(day -> day.with).reduce(Sum.NONE, Sum::plus);
-        Map<String, Sum> groups = new HashMap<>();
-        days.forEach(day -> day.groups.forEach((group, sum) -> groups.merge(group, sum, Sum::plus)));
-        return new Stake(
-                nowMillis - days.getFirst().startMillis,
-                without.mean(samples),
-                without.peak(),
-                with.mean(samples),
-                with.peak(),
-                highest(groups, GROUPS_SHOWN)
+        Repeats all = week.restarted.repeats();
+        Stake stake = new Stake(
+                Math.max(0, nowMillis - week.startMillis),
+                all.meanWithout(),
+                all.peakWithout(),
+                all.meanWith(),
+                all.peakWith(),
+                highest(week.groups, GROUPS_SHOWN)
                         .map(group -> new Stake.Group(
-                                group.getKey(),
-                                group.getValue().mean(groupSamples),
-                                group.getValue().peak()))
+                                group.getKey(), group.getValue().mean(week.groupSamples), group.getValue().peak))
                         .toList());
+        return new BrokerFacts(
+                new BrokerCheck(check.verdict(), check.uncovered(), check.wouldBeProtected(), stake),
+                claim,
+                week.running.samples == 0 ? null : week.running.repeats(),
+                all.peakMillis());
     }
 
-    private void expire(long nowMillis) {
-        days.removeIf(day -> nowMillis - day.startMillis > DAYS * DAY_MILLIS);
+    private Stream<Day> week(long nowMillis) {
+        return days.stream().filter(day -> Math.abs(nowMillis - day.startMillis) <= DAYS * DAY_MILLIS);
     }
 
     private static Stream<Map.Entry<String, Sum>> highest(Map<String, Sum> groups, int count) {

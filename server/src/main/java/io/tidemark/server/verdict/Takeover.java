@@ -1,9 +1,10 @@
 package io.tidemark.server.verdict;
 
+import io.tidemark.core.report.BrokerNote;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A new master's note about its promotion or restart.
@@ -14,14 +15,19 @@ import java.util.regex.Pattern;
 public record Takeover(String sentence, String facts) {
     public static final List<String> OUTCOMES = List.of("protected", "kept", "stale", "late", "observed");
 
-    private static final Pattern FACTS =
-            Pattern.compile(" \\((event=\\S+ from=\\S* to=\\S+ avoided=\\S+ outcome=[a-z-]+)[ )]");
+    private static final Pattern FACTS_KEPT =
+            Pattern.compile("event|from|to|avoided|outcome|repeats|consumed|master|skips|mode");
 
-    /** Parses a note's text. Returns empty for any other note. */
+    /** Parses an event's reason. Returns empty for any other note. */
     public static Optional<Takeover> parse(String text) {
-        Matcher facts = FACTS.matcher(text);
-        return facts.find()
-                ? Optional.of(new Takeover(text.substring(0, facts.start()), facts.group(1)))
-                : Optional.empty();
+        BrokerNote note = BrokerNote.parse(text);
+        return note.failover()
+                .map(failover -> new Takeover(
+                        note.kind() + ": " + note.sentence(),
+                        note.facts().entrySet().stream()
+                                .filter(fact ->
+                                        FACTS_KEPT.matcher(fact.getKey()).matches())
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(" "))));
     }
 }

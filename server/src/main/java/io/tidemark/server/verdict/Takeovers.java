@@ -1,6 +1,6 @@
 package io.tidemark.server.verdict;
 
-import io.tidemark.core.protocol.verdict.FailoverNote;
+import io.tidemark.core.report.BrokerNote;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +15,10 @@ import java.util.Optional;
 public record Takeovers(Map<String, Long> byOutcome, long avoided, long skipsAvoided) {
     static final Takeovers NONE = new Takeovers(Map.of(), 0, 0);
 
-    /** Returns what a note adds to the totals, or empty if it is about neither a takeover nor its surviving consumers. */
+    /** Returns what a note adds to the totals, or empty if it is about neither a takeover nor the consumers after it. */
     static Optional<Takeovers> in(String note) {
-        return FailoverNote.parse(note)
+        return BrokerNote.parse(note)
+                .failover()
                 .filter(one -> Takeover.OUTCOMES.contains(one.outcome())
                         && !(one.event().isEmpty() && one.isObserved()))
                 .map(one -> new Takeovers(

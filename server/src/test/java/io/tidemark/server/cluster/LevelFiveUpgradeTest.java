@@ -108,11 +108,11 @@ class LevelFiveUpgradeTest {
         cluster.start();
         awaitLevel5(cluster);
         assertThat(describe(cluster.awaitAllFollow()).lineage()).isEqualTo("log \"1\"");
-        assertThat(run(cluster, "brokers list")).contains("broker-b: other-log", "mount broker-b");
+        assertThat(run(cluster, "brokers list -o wide")).contains("broker-b: other-log", "mount broker-b");
         assertThat(cell(run(cluster, "groups describe billing -o csv"), "moved"))
                 .isNotEmpty()
                 .isEqualTo(cell(moved, "moved"));
-        assertThat(run(cluster, "brokers history broker-b")).contains("other-log: mount broker-b");
+        assertThat(run(cluster, "brokers history broker-b -o wide")).contains("other-log: mount broker-b");
         try (TidemarkClient client = cluster.client()) {
             assertThat(reasons(client, HistoryQuery.ofGroup("billing"))).containsExactly("before the upgrade");
             assertThat(reasons(client, HistoryQuery.ofBroker(BROKER)))

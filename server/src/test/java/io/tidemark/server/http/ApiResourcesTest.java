@@ -42,7 +42,10 @@ class ApiResourcesTest {
         listener = HttpListener.start(
                 new HttpSettings("127.0.0.1", 0, Optional.empty()),
                 ApiResources.of(
-                        served.store, served.listener.localRequests(), List.of(new ShownSetting("nodeId", "n1", true))),
+                        served.store,
+                        served.listener.localRequests(),
+                        List.of(new ShownSetting("nodeId", "n1", true)),
+                        "broker-a"),
                 new Troubles());
         client = new HttpTestClient(listener.address());
     }

@@ -42,4 +42,17 @@ class PageBannerTest extends PageInBrowser {
         assertThat(browser.text("#headline")).isEqualTo("The nodes are healthy; the groups are not checked");
         assertThat(attribute("#verdict", "data-level")).isEqualTo("unknown");
     }
+
+    @Test
+    void bannerLeadsWithTheBrokersAndAnAbandonedGroupIsNoWarning() throws Exception {
+        page.respond(Map.of(
+                "/api/v1/report",
+                PageResponses.verdicts(PageResponses.verdict("a", "PROTECTED", "")),
+                "/api/v1/lag",
+                listing(group("old", STOPPED).put("movedMillis", 1).put("expired", 5))));
+        show("");
+        browser.awaitText("#overview-groups", "old");
+        browser.awaitText("#headline", "a is protected");
+        assertThat(attribute("#verdict", "data-level")).isEqualTo("well");
+    }
 }

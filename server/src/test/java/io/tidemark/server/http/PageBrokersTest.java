@@ -1,6 +1,5 @@
 package io.tidemark.server.http;
 
-import static io.tidemark.server.http.PageResponses.brokerHistory;
 import static io.tidemark.server.http.PageResponses.notCovered;
 import static io.tidemark.server.http.PageResponses.observer;
 import static io.tidemark.server.http.PageResponses.verdict;
@@ -18,8 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PageBrokersTest extends PageInBrowser {
 
-    private static final String VERDICTS = "/api/v1/verdicts";
-    private static final String HISTORY = "/api/v1/brokers/history/";
+    private static final String VERDICTS = "/api/v1/report";
 
     @Test
     void bannerLeadsToTheCauseRemedyFigureAndMembers() throws Exception {
@@ -30,18 +28,18 @@ class PageBrokersTest extends PageInBrowser {
 
         show("");
 
-        browser.awaitText("#headline", "brokers need attention");
-        assertThat(browser.text("#verdict-brokers").lines()).containsExactly("c unprotected", "b: protection unknown");
+        browser.awaitText("#headline", "c is unprotected, b is unknown, a is protected");
+        assertThat(browser.text("#verdict-brokers").lines()).containsExactly("3 things to fix");
         click("#verdict-brokers a");
-        browser.awaitText("#broker-status", "Unprotected <b>It\\u202e lags.</b>");
+        browser.awaitText("#fixes", "<b>It\\u202e lags.</b>");
         assertThat(keys("#protection")).containsExactly("c", "b", "a");
-        assertThat(browser.text("#broker-facts"))
-                .contains("Fix it.", "about 1,200 messages without Tidemark, and 4 with it", "rebalance", "<b>g</b>");
+        assertThat(browser.text("#broker-facts")).contains("about 1,200 messages without Tidemark, and 4 with it");
+        assertThat(browser.text("#fixes")).containsSubsequence("lags", "Fix it.", "Silent.", "<b>g</b>");
         assertThat(browser.text("#replicas tbody").strip())
                 .isEqualTo("10.0.0.8:10911\tSlave\tFull\t0.4.0\t5.5.0\t120 ms\tUnprotected");
 
         click("#protection [data-key=b] a");
-        browser.awaitText("#broker-status", "Unknown Silent.");
+        browser.awaitText("#broker-status", "Unknown");
     }
 
     @Test
@@ -54,27 +52,14 @@ class PageBrokersTest extends PageInBrowser {
 
         show("#view=brokers");
 
-        browser.awaitText("#headline", "The cluster is healthy");
-        browser.awaitText("#broker-status", "Protected, with 2 exceptions");
-        assertThat(browser.text("#protection [data-key=a]")).contains("with 2 exceptions", "plus up to 550");
-        assertThat(browser.text("#protection [data-key=b]")).doesNotContain("exception", "plus");
+        browser.awaitText("#verdict[data-level=well] #headline", "2 brokers are protected");
+        browser.awaitText("#broker-status", "Protected with 2 things to fix");
+        assertThat(browser.text("#protection [data-key=a]")).contains("with 2 things to fix");
+        assertThat(browser.text("#protection [data-key=b]")).doesNotContain("to fix");
         assertThat(browser.text("#broker-facts"))
-                .contains(
-                        "4 with it, plus up to 550 that pull consumers have not committed.",
-                        "Not covered: Late. 3 groups: <b>g</b> and 2 more. Remedy: Commit.",
-                        "Not covered: POP. On m:1. Remedy: Unset.");
-    }
-
-    @Test
-    void siteThatOnlyObservesIsHealthyAndSeesItsGain() throws Exception {
-        page.respond(Map.of(
-                VERDICTS, verdicts(verdict("a", "UNPROTECTED", "It observes.").put("observing", true))));
-
-        show("#view=brokers");
-
-        browser.awaitText("#headline", "The cluster is healthy");
-        assertThat(browser.text("#protection")).contains("0 of 1 protected", "Observing");
-        assertThat(browser.text("#broker-facts")).contains("4 with it in full mode");
+                .contains("4 with it, plus up to 550 that pull consumers have not committed");
+        assertThat(browser.text("#fixes"))
+                .containsSubsequence("Late. 3 groups: <b>g</b> and 2 more.", "Commit.", "POP. On m:1.", "Unset.");
     }
 
     @Test
@@ -83,13 +68,15 @@ class PageBrokersTest extends PageInBrowser {
 
         show("#view=brokers");
 
-        browser.awaitText("#broker-status", "Not covered No plug-in.");
-        browser.awaitText("#headline", "The cluster is healthy");
-        assertThat(browser.text("#protection [data-key=a]")).contains("Observing, ready");
+        browser.awaitText("#broker-status", "Not covered");
+        browser.awaitText("#verdict[data-level=well] #headline", "b is not covered, a is observing");
+        assertThat(browser.text("#protection [data-key=a]")).contains("Observing");
         assertThat(browser.text("#protection [data-key=b]")).doesNotContain("Observing");
 
         page.respond(Map.of(VERDICTS, verdicts(verdict("a", "PROTECTED", ""), notCovered("b"))));
-        browser.awaitText("#verdict-brokers", "b not covered");
+        browser.awaitText("#verdict-brokers", "1 thing to fix");
+        click("#views [href='#view=groups']");
+        browser.awaitText("#groups", "b has no plug-in");
     }
 
     @Test
@@ -120,31 +107,19 @@ class PageBrokersTest extends PageInBrowser {
     }
 
     @Test
-    void listsTakeoversButNoOtherEvents() throws Exception {
+    void listsFailoversButNoOtherEvents() throws Exception {
         page.respond(Map.of(
                 VERDICTS,
-                verdicts(verdict("a", "PROTECTED", "")),
-                HISTORY,
-                brokerHistory(
-                        "survivors: saved 20 messages (master=h2:1 skips=20 mode=full)",
-                        "survivors: saved 5 messages (master=h2:1 skips=5 mode=full)",
-                        "takeover: Resumed (all). (event=promotion from=h1:1 to=h2:1 avoided=1609 outcome=protected)",
-                        "claim: by h9:1",
-                        "takeover: <b>Another log.</b> (event=restart from=h1:1 to=h1:1 avoided=0 outcome=kept)",
-                        "observed: An older jar's text")));
-
+                PageResponses.report(
+                        List.of(
+                                "takeover: resumed (event=promotion from=h1:1 to=h2:1 avoided=1609 outcome=protected)",
+                                "claim: by h9:1",
+                                "takeover: <b>Another log.</b> (event=restart from=h1:1 to=h1:1 avoided=0 outcome=kept)"),
+                        verdict("a", "PROTECTED", ""))));
         show("#view=brokers");
-
-        browser.awaitText("#takeovers tbody", "Failover");
+        browser.awaitText("#takeovers tbody", "failed over from h1:1 to h2:1; 1,609 repeats avoided");
         assertThat(browser.text("#takeovers tbody"))
-                .containsSubsequence(
-                        "h1:1\th2:1\t1,609\t25\tProtected",
-                        "Resumed (all).",
-                        "Restart",
-                        "Kept its own offsets",
-                        "<b>Another log.</b>",
-                        "Observed",
-                        "An older jar's text")
+                .contains("restarted", "<b>Another log.</b>")
                 .doesNotContain("h9:1", "event=");
     }
 }

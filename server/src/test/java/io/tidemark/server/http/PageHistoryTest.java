@@ -61,7 +61,7 @@ class PageHistoryTest extends PageInBrowser {
                 "/api/v1/history",
                 brokerHistory(
                         "survivors: saved 5 messages (master=h2:1 skips=5 mode=full)",
-                        "takeover: resumed (event=promotion from=h1:1 to=h2:1 avoided=24 outcome=protected consumed=24)",
+                        "takeover: resumed (event=promotion from=h1:1 to=h2:1 avoided=24 outcome=protected)",
                         "claim: h2:1 is the master in epoch 2",
                         "observed: tidemarkMode=full would have saved 0 repeated messages (consumed=0 delayed=0 log=sa...",
                         "claim: h1:1 is the master in epoch 1")));
@@ -70,7 +70,7 @@ class PageHistoryTest extends PageInBrowser {
 
         browser.awaitText(
                 "#changes tbody tr", "broker-a failed over from h1:1 to h2:1; 24 repeats and 5 skips avoided");
-        assertThat(keys("#changes")).containsExactly("4", "2", "1");
+        assertThat(keys("#changes")).containsExactly("4", "1");
         assertThat(browser.text("#changes tbody"))
                 .contains("broker-a attached")
                 .doesNotContain("Claim", "event=", "consumed=", "skips=");

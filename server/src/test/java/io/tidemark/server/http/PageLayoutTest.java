@@ -2,19 +2,15 @@ package io.tidemark.server.http;
 
 import static io.tidemark.core.protocol.lag.GroupStatus.STALLED;
 import static io.tidemark.server.http.PageResponses.NOW;
-import static io.tidemark.server.http.PageResponses.brokerHistory;
 import static io.tidemark.server.http.PageResponses.description;
 import static io.tidemark.server.http.PageResponses.group;
 import static io.tidemark.server.http.PageResponses.history;
 import static io.tidemark.server.http.PageResponses.listing;
 import static io.tidemark.server.http.PageResponses.position;
 import static io.tidemark.server.http.PageResponses.verdict;
-import static io.tidemark.server.http.PageResponses.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.core.protocol.BrokerListBody;
-import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.EventsBody.Change;
 import io.tidemark.core.protocol.EventsBody.Event;
 import io.tidemark.core.protocol.verdict.Uncovered;
@@ -51,9 +47,7 @@ class PageLayoutTest extends PageInBrowser {
                         .put("queueEnd", 2 * LARGE)
                         .put("lag", LARGE))
                 .toList();
-        List<Broker> brokers = IntStream.range(0, 30)
-                .mapToObj(i -> new Broker(NAME + i, false, true, "10.0.0.7:10911", 3, false, 41, 12, 0, 0))
-                .toList();
+
         Change change = new Change("", NAME, NAME, 0, LARGE, 0);
         ObjectNode history = history(new Event(9, NOW, "RESET", NAME, "10.0.0.7", NAME, 0, 0, 1, List.of(change)));
         page.respond(Map.of(
@@ -65,17 +59,15 @@ class PageLayoutTest extends PageInBrowser {
                 history,
                 "/api/v1/history",
                 history,
-                "/api/v1/verdicts",
-                verdicts(verdict(NAME, "UNPROTECTED", NAME)
-                        .put("repeatsWithout", LARGE)
-                        .putPOJO(
-                                "uncovered",
-                                List.of(new Uncovered(
-                                        "late-commits", NAME, NAME, List.of(), List.of(NAME), 2, LARGE)))),
-                "/api/v1/brokers/history/",
-                brokerHistory("takeover: " + NAME + " (event=promotion from=" + NAME + ")"),
-                "/api/v1/brokers",
-                new BrokerListBody(true, brokers)));
+                "/api/v1/report",
+                PageResponses.report(
+                        List.of("takeover: " + NAME + " (event=promotion from=" + NAME + " outcome=kept)"),
+                        PageResponses.withStake(verdict(NAME, "UNPROTECTED", NAME), 123_456_789, NAME)
+                                .put("repeatsWithout", LARGE)
+                                .putPOJO(
+                                        "uncovered",
+                                        List.of(new Uncovered(
+                                                "late-commits", NAME, NAME, List.of(), List.of(NAME), 2, LARGE))))));
     }
 
     @AfterEach
@@ -87,13 +79,13 @@ class PageLayoutTest extends PageInBrowser {
     @CsvSource({
         "'', #overview-groups tbody",
         "'', #overview-brokers tbody",
-        "#view=report, #report-gaps tbody",
+        "#view=report, #report-fixes tbody",
         "#view=groups, #groups tbody",
         "#group=g, #positions tbody",
         "#group=g, #events tbody",
         "#view=changes, #changes tbody",
         "#search=a, #deleted tbody",
-        "#view=brokers, #claims tbody",
+        "#view=brokers, #fixes tbody",
         "#view=brokers, #takeovers tbody"
     })
     void nothingIsCutOffAtAnyWidth(String view, String table) throws Exception {
@@ -129,7 +121,7 @@ class PageLayoutTest extends PageInBrowser {
         show("#view=groups");
 
         browser.awaitText("#groups tbody", NAME);
-        browser.awaitText("#headline", "brokers and groups need attention");
+        browser.awaitText("#headline", "groups need attention");
         assertThat(browser.evaluate("return document.querySelector('#groups tbody tr').getBoundingClientRect().top")
                         .asInt())
                 .isLessThan(280);

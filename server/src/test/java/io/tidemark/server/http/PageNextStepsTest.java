@@ -10,8 +10,6 @@ import static io.tidemark.server.http.PageResponses.position;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.core.protocol.BrokerListBody;
-import io.tidemark.core.protocol.BrokerListBody.Broker;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -37,13 +35,13 @@ class PageNextStepsTest extends PageInBrowser {
         browser.awaitText("#steps", "queryMsgByOffset");
         assertThat(browser.text("#group-facts")).contains("2 consumers online").doesNotContain("Last commit");
         assertThat(browser.text("#positions tbody tr")).contains("it's\\u202e$(id)", "10.0.0.5:41000");
-        assertThat(browser.text("#steps p")).startsWith("Consumer it's\\u202e$(id) at 10.0.0.5:41000 has queue 2");
+        assertThat(browser.text("#steps p")).contains("consumer it's\\u202e$(id) at 10.0.0.5:41000");
         assertThat(browser.text("#steps")).contains("repeats the 9 messages after it");
         assertThat(commands())
                 .containsExactly(
-                        "sh bin/mqadmin consumerStatus -n \"${NAMESRV_ADDR:?}\" -g 'a|b'"
-                                + " -i 'it'\\''s'$'\\xe2\\x80\\xae''$(id)' -s",
-                        "sh bin/mqadmin queryMsgByOffset -n \"${NAMESRV_ADDR:?}\" -b broker-a -t orders -i 2 -o 5000",
+                        "sh bin/mqadmin consumerStatus -g 'a|b'"
+                                + " -i 'it'\\''s'$'\\xe2\\x80\\xae''$(id)' -s -n \"${NAMESRV_ADDR:?}\"",
+                        "sh bin/mqadmin queryMsgByOffset -b broker-a -t orders -i 2 -o 5000 -n \"${NAMESRV_ADDR:?}\"",
                         "tidemark offsets reset --group 'a|b' --topic orders --broker broker-a --queue 2 --to-offset 5001");
     }
 
@@ -55,6 +53,7 @@ class PageNextStepsTest extends PageInBrowser {
         "mixed-filters, different filters",
         "group-missing, does not exist on broker-a",
         "paused, is paused",
+        "stale-lock, The lock of",
         "novel, reports novel"
     })
     void stallWithAKnownCauseOffersNoSkip(String cause, String advice) throws Exception {
@@ -76,15 +75,16 @@ class PageNextStepsTest extends PageInBrowser {
         show("#group=g");
 
         browser.awaitText("#verdict-groups", "1 with messages in removed queues");
-        browser.awaitText("#steps", "removed queues of orders");
+        browser.awaitText("#steps", "removed queues (orders");
         assertThat(browser.text("#positions tbody")).contains("Removed queues", "20 stranded");
         assertThat(commands()).containsExactly("tidemark offsets delete --group g --topic old --all-brokers");
     }
 
     @Test
     void stoppedGroupListsQueuesWithoutAnOffsetAndItsNameIsNoOption() throws Exception {
-        ObjectNode description = description(group("-x", STOPPED), List.of(position("", 0, OK)));
-        description.putArray("queuesWithoutOffset").add(position("", 1, STOPPED).put("offset", -1));
+        ObjectNode description = description(
+                group("-x", STOPPED),
+                List.of(position("", 0, OK), position("", 1, STOPPED).put("offset", -1)));
         page.respond(Map.of("/api/v1/lag/", description));
 
         show("#group=-x");
@@ -114,11 +114,11 @@ class PageNextStepsTest extends PageInBrowser {
 
         click("[data-group=billing] a");
 
-        browser.awaitText("#steps", "Broker broker-b has not reported for 2 min");
+        browser.awaitText("#steps", "Broker broker-b has not reported for 2m");
         assertThat(browser.text("#group-status")).startsWith("Unknown").endsWith("the group was stalled.");
         assertThat(browser.text("#positions tbody")).contains("Unknown was stalled");
         assertThat(commands())
-                .containsExactly("tidemark brokers list", "tidemark brokers forget broker-b --delete-positions");
+                .containsExactly("tidemark brokers check", "tidemark brokers forget broker-b --delete-positions");
     }
 
     @Test
@@ -151,7 +151,7 @@ class PageNextStepsTest extends PageInBrowser {
 
         click("#verdict-groups a");
 
-        browser.awaitText("#steps", "deleted 300 of the group's messages");
+        browser.awaitText("#steps", "deleted 300 messages");
         assertThat(browser.text("#positions tbody")).contains("Expired unread", "300 expired");
     }
 
@@ -193,15 +193,14 @@ class PageNextStepsTest extends PageInBrowser {
         browser.awaitText("#group .figures", "Keeps up");
 
         serve(group.put("outPerSecond", 0).put("status", "STALLED"), position("", 0, STALLED));
-        browser.awaitText("#group .figures", "Never at these rates");
+        browser.awaitText("#group .figures", "catch up\n–");
     }
 
     private void serve(ObjectNode group, ObjectNode... positions) throws Exception {
-        Broker broker = new Broker("broker-a", true, true, "10.0.0.7:10911", 3, false, 41, 12, 0, 0);
+
         page.respond(Map.of(
                 "/api/v1/lag", listing(group),
-                "/api/v1/lag/", description(group, List.of(positions)),
-                "/api/v1/brokers", new BrokerListBody(true, List.of(broker))));
+                "/api/v1/lag/", description(group, List.of(positions))));
     }
 
     private static List<String> commands() throws Exception {

@@ -30,7 +30,7 @@ class PageOverviewTest extends PageInBrowser {
     @Test
     void showsProtectionStakeGroupsLatestChangeAndNodes() throws Exception {
         page.respond(Map.of(
-                "/api/v1/verdicts",
+                "/api/v1/report",
                 verdicts(withStake(verdict("a", "PROTECTED", ""), 20), withStake(verdict("b", "PROTECTED", ""), 340)),
                 "/api/v1/lag",
                 listing(group("<b>billing</b>", STALLED), group("audit", OK)),
@@ -44,7 +44,7 @@ class PageOverviewTest extends PageInBrowser {
         browser.awaitText("#overview .figures", "Nodes responding\n1 of 1");
         browser.awaitText("#overview-changes", "broker-a failed over from h1:1 to h2:1; 24 repeats avoided");
         assertThat(browser.text("#overview .figures"))
-                .contains("340 mean, peak 680", "failover of b, last 3 hours")
+                .contains("340 messages", "On b, if all consumers restart; 7 if they keep running")
                 .doesNotContain("1,200");
         assertThat(browser.text("#overview-groups tbody")).startsWith("<b>billing</b>\tStalled");
         assertThat(browser.text("#views [aria-current]")).isEqualTo("Overview");
@@ -52,20 +52,20 @@ class PageOverviewTest extends PageInBrowser {
 
     @Test
     void pilotCountsTheBrokersThatAreReady() throws Exception {
-        page.respond(Map.of(
-                "/api/v1/verdicts", verdicts(observer("a"), notCovered("b").put("observing", true))));
+        page.respond(
+                Map.of("/api/v1/report", verdicts(observer("a"), notCovered("b").put("observing", true))));
 
         show("");
 
-        browser.awaitText("#overview .figures", "Brokers ready for full mode\n1 of 2");
-        assertThat(browser.text("#overview .figures")).contains("1 not covered", "1,200 now");
+        browser.awaitText("#overview .figures", "Brokers observing\n1 of 2");
+        assertThat(browser.text("#overview .figures")).contains("1 thing to fix");
     }
 
     @Test
-    void pilotSaysInTheBannerThatItProtectsNothing() throws Exception {
-        page.respond(Map.of("/api/v1/verdicts", verdicts(observer("a"))));
+    void pilotSaysInTheBannerThatItOnlyObserves() throws Exception {
+        page.respond(Map.of("/api/v1/report", verdicts(observer("a"))));
         show("");
-        browser.awaitText("main", "1 broker is in a pilot, and not protected yet.");
+        browser.awaitText("#headline", "a is observing");
     }
 
     @ParameterizedTest
@@ -98,11 +98,11 @@ class PageOverviewTest extends PageInBrowser {
 
     @Test
     void emptyClusterSaysHowToBegin() throws Exception {
-        page.respond(Map.of("/api/v1/verdicts", verdicts()));
+        page.respond(Map.of("/api/v1/report", verdicts()));
 
         show("");
 
-        browser.awaitText("#overview-brokers", "Copy the tidemark-broker jar");
+        browser.awaitText("#overview-brokers", "tidemarkMode=observe");
         browser.awaitText("#overview-groups", "No group has committed an offset yet.");
     }
 

@@ -3,16 +3,24 @@ package io.tidemark.server.http;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.EventsBody.Event;
+import io.tidemark.core.protocol.JsonBody;
+import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagBody.Position;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
+import io.tidemark.core.protocol.verdict.VerdictListBody;
+import io.tidemark.core.report.BrokerEvent;
+import io.tidemark.core.report.BrokerFacts;
+import io.tidemark.core.report.GroupAdvice;
+import io.tidemark.core.report.Repeats;
+import io.tidemark.core.report.SiteReport;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Builds API responses for {@link ServedPage#respond}. A test adds the optional members that it needs. */
 final class PageResponses {
@@ -41,14 +49,31 @@ final class PageResponses {
 
     /** Returns the response of {@code /api/v1/lag/NAME}. */
     static ObjectNode description(ObjectNode summary, List<ObjectNode> positions) {
-        return lastPage(Map.of("summary", summary, "positions", positions, "statuses", statuses(positions)));
+        Map<Boolean, List<ObjectNode>> byOffset = positions.stream()
+                .collect(Collectors.partitioningBy(
+                        position -> position.get("offset").asLong() >= 0));
+        ObjectNode body = lastPage(Map.of(
+                "summary",
+                summary,
+                "positions",
+                byOffset.getOrDefault(true, List.of()),
+                "queuesWithoutOffset",
+                byOffset.getOrDefault(false, List.of()),
+                "statuses",
+                statuses(positions)));
+        return body.putPOJO(
+                "steps",
+                GroupAdvice.of(
+                        List.of(GroupLagBody.decode(
+                                JsonBody.encode(body.deepCopy().put("next", "")))),
+                        "broker-a"));
     }
 
     /** Returns the response of a history path. Each event is listed under the group of its first change. */
     static ObjectNode history(Event... events) {
-        List<ObjectNode> listed = Stream.of(events)
+        List<ObjectNode> listed = HistoryResources.shown(List.of(events), "").stream()
                 .map(event -> JSON.<ObjectNode>valueToTree(event)
-                        .put("group", event.changes().get(0).group()))
+                        .put("group", event.event().changes().get(0).group()))
                 .toList();
         return lastPage(Map.of("events", listed, "complete", true, "knownSinceMillis", 0));
     }
@@ -57,6 +82,7 @@ final class PageResponses {
     static ObjectNode verdict(String broker, String verdict, String cause) {
         ObjectNode judged = JSON.createObjectNode()
                 .put("verdict", verdict)
+                .put("kind", "")
                 .put("cause", cause)
                 .put("remedy", "Fix it.");
         ObjectNode slave = judged.deepCopy()
@@ -79,10 +105,9 @@ final class PageResponses {
 
     /** Returns a broker that only observes, and would be protected in full mode. */
     static ObjectNode observer(String broker) {
-        return verdict(broker, "UNPROTECTED", "It observes.")
-                .put("kind", "observing")
-                .put("observing", true)
-                .put("wouldBeProtected", true);
+        ObjectNode judged = verdict(broker, "UNPROTECTED", "It observes.");
+        ((ObjectNode) judged.get("members").get(0)).put("kind", "observing");
+        return judged.put("kind", "observing").put("observing", true).put("wouldBeProtected", true);
     }
 
     /** Returns a broker without the plug-in. */
@@ -111,9 +136,35 @@ final class PageResponses {
         return broker;
     }
 
-    /** Returns the response of {@code /api/v1/verdicts}. */
-    static Map<String, ?> verdicts(ObjectNode... brokers) {
-        return Map.of("brokers", List.of(brokers));
+    /** Returns the response of {@code /api/v1/report}. */
+    static SiteReport verdicts(ObjectNode... brokers) {
+        return report(List.of(), brokers);
+    }
+
+    /** @param reasons the events of the first broker, newest first */
+    static SiteReport report(List<String> reasons, ObjectNode... brokers) {
+        List<BrokerFacts> facts =
+                VerdictListBody.decode(JsonBody.encode(Map.of("brokers", List.of(brokers)))).brokers().stream()
+                        .map(check -> new BrokerFacts(
+                                check, null, check.stake() == null ? null : new Repeats(7, 9, NOW, 0, 0), NOW))
+                        .toList();
+        List<BrokerEvent.Source> events = IntStream.range(0, reasons.size())
+                .mapToObj(i -> new BrokerEvent.Source(
+                        reasons.size() - i, NOW, brokers[0].get("broker").asText(), reasons.get(i)))
+                .toList();
+        return SiteReport.of(NOW, facts, List.of(), SiteReport.Failovers.of(events, true));
+    }
+
+    /** Returns the report on protected brokers with these claims. */
+    static SiteReport reportOnClaims(BrokerListBody.Broker... claims) {
+        List<BrokerFacts> facts = Stream.of(claims)
+                .map(claim -> {
+                    byte[] body = JsonBody.encode(Map.of("brokers", List.of(verdict(claim.broker(), "PROTECTED", ""))));
+                    return new BrokerFacts(
+                            VerdictListBody.decode(body).brokers().get(0), claim, null, 0);
+                })
+                .toList();
+        return SiteReport.of(NOW, facts, List.of(), SiteReport.Failovers.UNREAD);
     }
 
     /** Returns a history with these events of broker-a, newest first. */
@@ -133,7 +184,8 @@ final class PageResponses {
                         "broker broker-a",
                         ""))
                 .toList();
-        return lastPage(Map.of("events", events, "complete", true, "knownSinceMillis", NOW - 86_400_000));
+        return lastPage(Map.of(
+                "events", HistoryResources.shown(events, ""), "complete", true, "knownSinceMillis", NOW - 86_400_000));
     }
 
     static ObjectNode lastPage(Map<String, ?> members) {

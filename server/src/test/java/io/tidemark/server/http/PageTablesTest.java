@@ -6,8 +6,6 @@ import static io.tidemark.server.http.PageResponses.withStake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.core.protocol.BrokerListBody;
-import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import java.util.List;
 import java.util.Map;
@@ -25,20 +23,20 @@ class PageTablesTest extends PageInBrowser {
     @Test
     void headingSortsBrokersInBothDirections() throws Exception {
         page.respond(Map.of(
-                "/api/v1/verdicts",
+                "/api/v1/report",
                 verdicts(
                         withStake(verdict("a", "PROTECTED", ""), 90),
                         withStake(verdict("b", "UNPROTECTED", ""), 5),
                         withStake(verdict("c", "PROTECTED", ""), 1_000))));
         show("#view=brokers");
-        browser.awaitText("#protection", "2 of 3 protected");
+        browser.awaitText("#protection", "Unprotected");
         assertThat(keys("#protection")).containsExactly("b", "c", "a");
 
-        focus("#protection [data-sort=verdict] button");
+        focus("#protection [data-sort=running] button");
         browser.type(TAB + ENTER);
 
         assertThat(keys("#protection")).containsExactly("c", "a", "b");
-        assertThat(attribute("#protection [aria-sort]", "data-sort")).isEqualTo("without");
+        assertThat(attribute("#protection [aria-sort]", "data-sort")).isEqualTo("restarted");
         assertThat(attribute("#protection [aria-sort]", "aria-sort")).isEqualTo("descending");
 
         browser.type(" ");
@@ -49,7 +47,7 @@ class PageTablesTest extends PageInBrowser {
 
     @Test
     void headingAsksTheNodeToSortGroups() throws Exception {
-        page.commit(CommitOffsetsBody.builder().add("", "orders", "audit", 0, 1));
+        page.commit(CommitOffsetsBody.builder().add("", "orders", "audit", 0, 1).add("", "orders", "mail", 0, 1));
         show("#view=groups");
         browser.awaitText("#groups tbody", "audit");
         assertThat(browser.text("#groups [aria-sort=descending]")).isEqualTo("Status");
@@ -61,29 +59,28 @@ class PageTablesTest extends PageInBrowser {
         assertThat(attribute("#groups [aria-sort]", "aria-sort")).isEqualTo("ascending");
         assertThat(browser.evaluate("return location.hash").asText()).isEqualTo("#sort=name");
         assertThat(browser.text(":focus")).isEqualTo("Group");
+
+        browser.type(ENTER);
+        browser.awaitText("#groups tbody tr", "mail");
+        assertThat(attribute("#groups [aria-sort]", "aria-sort")).isEqualTo("descending");
     }
 
     @Test
     void documentHoldsOnePageOfTwoThousandBrokers() throws Exception {
         List<String> names =
                 IntStream.range(0, 2_000).mapToObj(i -> "broker-" + i).toList();
-        List<Broker> claims = names.stream()
-                .map(name -> new Broker(name, false, true, "h:1", 3, false, 41, 12, 0, 0).withNotice("failed", "x", 0))
-                .toList();
+
         page.respond(Map.of(
-                "/api/v1/verdicts",
+                "/api/v1/report",
                 verdicts(names.stream()
                         .map(name -> verdict(name, "PROTECTED", ""))
-                        .toArray(ObjectNode[]::new)),
-                "/api/v1/brokers",
-                new BrokerListBody(true, claims)));
+                        .toArray(ObjectNode[]::new))));
 
         show("#view=brokers");
 
         browser.awaitText("#protection .pager", "1–10 of 2,000");
-        browser.awaitText("#claims .pager", "1–10 of 2,000");
+
         assertThat(keys("#protection")).hasSize(10);
-        assertThat(keys("#claims")).hasSize(10);
 
         focus("#protection .next");
         browser.type(ENTER + ENTER);

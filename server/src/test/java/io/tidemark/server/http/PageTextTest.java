@@ -7,7 +7,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.protocol.BookmarkListBody.Bookmark;
-import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.EventsBody.Change;
 import io.tidemark.core.protocol.EventsBody.Event;
@@ -45,12 +44,14 @@ class PageTextTest extends PageInBrowser {
     @Test
     void controlsInNoticesOwnersAndSearchTermsAreEscaped() throws Exception {
         Broker broker = new Broker("broker-a", true, true, CONTROLS, 3, false, 41, 12, 0, 0);
-        page.respond(
-                Map.of("/api/v1/brokers", new BrokerListBody(true, List.of(broker.withNotice(CONTROLS, CONTROLS, 0)))));
+        page.respond(Map.of("/api/v1/report", PageResponses.reportOnClaims(broker.withNotice(CONTROLS, CONTROLS, 0))));
+
+        show("#view=brokers");
+        browser.awaitText("#fixes tbody", "broker-a");
+        assertNoControls();
 
         show("#search=g%E2%80%AE");
 
-        browser.awaitText("#verdict-details", "broker-a reports");
         browser.awaitText("#groups .message", "No group has");
         assertThat(browser.text("#groups .message")).contains("“g\\u202e”");
         assertNoControls();

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,76 +98,32 @@ class WebPageTest extends PageInBrowser {
     @Test
     void aBrokerAppearsWhenItClaimsAndItsOwnerStaysText() throws Exception {
         show("#view=brokers");
-        browser.awaitText("#claims", "tidemark cluster upgrade");
-        assertThat(browser.text("#claims")).doesNotContain("Epoch");
+        browser.awaitText("main", "tidemarkMode=observe");
 
         page.served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         page.served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "<b>host</b>:10911", 1, true)));
 
-        browser.awaitText("#claims tbody", "<b>host</b>:10911 slave acting as master");
-        assertThat(browser.text("#claims td")).isEqualTo("broker-a");
+        browser.awaitText("#fixes tbody", "<b>host</b>:10911");
+        assertThat(browser.text("#fixes td")).isEqualTo("broker-a");
     }
 
     @Test
-    void brokersThatNeedAttentionComeFirstAndAreInTheHealthSummary() throws Exception {
-        BrokerListBody list = new BrokerListBody(
-                true,
-                List.of(
-                        new Broker("broker-a", true, true, "10.0.0.7:10911", 3, false, 41, 12, 0, 0),
-                        new Broker("broker-b", false, true, "10.0.0.8:10911", 1, false, 42, 12, 4, 0),
-                        new Broker("broker-c", false, false, "10.0.0.9:10911", 0, false, 43, 90_000, 0, 2)));
-        page.respond(Map.of("/api/v1/brokers", list));
-
-        show("#view=groups");
-
-        browser.awaitText("#headline", "needs attention");
-        assertThat(browser.text("#verdict-details")).isEqualTo("broker-c is detached");
-        browser.evaluate("document.getElementById('verdict-details').click()");
-        browser.awaitText("main", "Applied index");
-        assertThat(browser.text("#findings")).contains("broker-c is detached", "rejects positions of broker-b");
-        click("#views [href='#view=brokers']");
-        browser.awaitText("main", "Epoch");
-        assertThat(browser.text("#claims .message")).isEqualTo("2 of 3 attached.");
-        assertThat(browser.text("#claims tbody").lines())
-                .containsExactly(
-                        "broker-c\tDetached\t10.0.0.9:10911\t0\t90 s\t0\t2",
-                        "broker-b\tAttached\t10.0.0.8:10911\t1\t0 s\t4\t0",
-                        "broker-a\tAttached\t10.0.0.7:10911\t3\t0 s\t0\t0");
-    }
-
-    @Test
-    void showsADaysNoticesAsTextAndFlagsThoseOfTheLastHour() throws Exception {
+    void rejectedPositionsAndADaysNoticesAreThingsToFix() throws Exception {
         page.respond(Map.of(
-                "/api/v1/brokers",
-                new BrokerListBody(
-                        true,
-                        List.of(
-                                attached("broker-a").withNotice("other-log", "<b>mount</b> the volume", 120_000),
-                                attached("broker-b").withNotice("rewound", "replayed", 7_200_000),
-                                attached("broker-c").withNotice("failed", "long ago", 86_400_001),
-                                attached("broker-d")))));
+                "/api/v1/report",
+                PageResponses.reportOnClaims(
+                        attached("broker-a").withNotice("rewound", "replayed", 7_200_000),
+                        attached("broker-b").withNotice("other-log", "<b>mount</b> the volume", 120_000),
+                        attached("broker-c").withNotice("failed", "long ago", 86_400_001),
+                        new Broker("broker-d", false, true, "10.0.0.8:10911", 1, false, 42, 12, 4, 0))));
 
         show("#view=brokers");
 
-        browser.awaitText("#verdict-details", "broker-a reports other-log");
-        assertThat(browser.text("#notices").lines())
-                .containsExactly(
-                        "broker-a: other-log, 2 min ago",
-                        "<b>mount</b> the volume",
-                        "broker-b: rewound, 2 h ago",
-                        "replayed");
-    }
-
-    @Test
-    void anObservingBrokerIsMarked() throws Exception {
-        page.respond(Map.of(
-                "/api/v1/brokers",
-                new BrokerListBody(true, List.of(attached("broker-a").withObserving(true), attached("broker-b")))));
-
-        show("#view=brokers");
-
-        browser.awaitText("#claims", "2 of 2 attached");
-        assertThat(browser.text("#claims")).containsOnlyOnce("observing").containsPattern("broker-a\\s*observing");
+        browser.awaitText("#verdict-brokers", "2 things to fix");
+        browser.awaitText("#fixes tbody", "rewound");
+        assertThat(browser.text("#fixes tbody"))
+                .containsSubsequence("broker-b", "<b>mount</b> the volume", "broker-d", "cannot store", "broker-a")
+                .doesNotContain("broker-c");
     }
 
     private static Broker attached(String name) {

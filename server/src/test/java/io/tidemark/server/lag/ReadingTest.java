@@ -37,6 +37,7 @@ class ReadingTest {
     private long millis;
     private long sequence;
     private long end = 100;
+    private Backlog backlog = new Backlog(0, 40, false, false, 60_000, 60_000, 0, 0);
     private final Map<String, QueueDetails.Group> running = new HashMap<>();
     private final Map<String, List<QueueDetails.Cause>> causes = new HashMap<>();
     private final Map<String, List<Read>> reads = new HashMap<>();
@@ -60,13 +61,13 @@ class ReadingTest {
         store.commitAndWait(List.of(new Position(PositionKey.of("", "orders", group, 0), offset)));
     }
 
-    /** Takes a sample after 10 s. A message has waited for a minute at offset 40. */
+    /** Takes a sample after 10 s. By default, a message has waited for a minute at offset 40. */
     private LagSample sample() {
         millis += 10_000;
         QueueReportBody report = new QueueReportBody(
                 false,
                 Map.of("orders", List.of(new Queue(0, 0, end))),
-                Map.of(ROW, new LaggingRow(60_000, List.of(new Backlog(0, 40, false, false, 60_000, 60_000, 0, 0)))),
+                Map.of(ROW, new LaggingRow(60_000, List.of(backlog))),
                 new QueueDetails(false, Map.of(), running, Map.of(), causes, reads, filters));
         assertThat(lag.report("", store.claims().get(0).token(), ++sequence, report.encode())
                         .join())
@@ -171,5 +172,29 @@ class ReadingTest {
         assertThat(billing().reading().limit()).isEqualTo(new LagLimit(7, 60_000));
         assertThat(lag.latest().omitted()).isEqualTo(3);
         assertThat(lag.latest().omittedRunning()).isEqualTo(1);
+    }
+
+    @Test
+    void aStalledGroupHasNoTimeToCatchUpAlthoughItsLagFalls() {
+        end = 1_000;
+        sample();
+        reads.put(ROW, List.of(new Read(0, 140, Read.UNCOMMITTED)));
+        LagSample.Group group = billing();
+        assertThat(group.status()).isEqualTo(GroupStatus.STALLED);
+        assertThat(group.reading().rates()).isEqualTo(new GroupRates(0, 10, UNKNOWN));
+    }
+
+    @Test
+    void aLaggingGroupStillLagsUntilTheNextMasterHasMeasuredIt() {
+        backlog = new Backlog(0, 40, false, false, 90_000, 0, 50, 10);
+        assertThat(billing().status()).isEqualTo(GroupStatus.LAGGING);
+
+        store.changeAndWait(
+                TableChange.claim("", store.claims().get(0).token(), new Claimant(0, "10.0.0.9:10911", 2, false)));
+        backlog = new Backlog(0, 40, false, false, 90_000, 0, 0, 0);
+        assertThat(billing().status()).isEqualTo(GroupStatus.LAGGING);
+
+        backlog = new Backlog(0, 40, false, false, 90_000, 0, 80, 30);
+        assertThat(billing().status()).isEqualTo(GroupStatus.OK);
     }
 }

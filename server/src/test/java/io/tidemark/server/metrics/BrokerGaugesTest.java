@@ -33,7 +33,7 @@ class BrokerGaugesTest {
 
     @Test
     void verdictsAndTakeoversHaveSeriesUntilTheBrokerIsForgotten() {
-        BrokerMembers members = new BrokerMembers(store::claims, new BrokerNames("broker-a"));
+        BrokerMembers members = new BrokerMembers(store, new BrokerNames("broker-a"));
         metrics.watchVerdicts(members);
         members.noted("broker-b", "resumed (event=promotion from=m:1 to=s:1 avoided=40 outcome=protected)");
         members.noted("broker-b", "saved 25 messages (master=s:1 skips=25 mode=full)");

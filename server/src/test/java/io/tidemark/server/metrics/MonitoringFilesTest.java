@@ -95,7 +95,7 @@ class MonitoringFilesTest {
             store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
             store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "10.0.0.7:10911", 1, false)));
             store.changeAndWait(TableChange.note("", "failed", "text"));
-            BrokerMembers members = new BrokerMembers(store::claims, new BrokerNames(""));
+            BrokerMembers members = new BrokerMembers(store, new BrokerNames(""));
             members.report("", new MemberReports().master(2));
             metrics.watchVerdicts(members);
             LagSample groups = new LagSample(Map.of(GroupStatus.OK, 1L), 0, List.of(), List.of(), 1, 0);

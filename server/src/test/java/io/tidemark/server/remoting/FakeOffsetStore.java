@@ -59,6 +59,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A single-node store without replication. It responds on its own thread, as the real one does. */
@@ -521,5 +522,18 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     public void close() {
         thread.shutdownNow();
         watches.close();
+    }
+
+    public volatile LongSupplier clockMillis = System::currentTimeMillis;
+    public volatile long operatedMillis;
+
+    @Override
+    public long nowMillis() {
+        return clockMillis.getAsLong();
+    }
+
+    @Override
+    public long operatedMillis(String broker) {
+        return operatedMillis;
     }
 }

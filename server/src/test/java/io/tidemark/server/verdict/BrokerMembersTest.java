@@ -40,7 +40,7 @@ class BrokerMembersTest {
 
     /** The node that was started last receives all relayed messages. */
     private BrokerMembers startNode() {
-        BrokerMembers node = new BrokerMembers(store::claims, new BrokerNames("broker-a"), () -> nowMillis);
+        BrokerMembers node = new BrokerMembers(store, new BrokerNames("broker-a"), () -> nowMillis);
         node.start(new PeerMessages() {
             @Override
             public void serve(String channel, Function<byte[], CompletableFuture<byte[]>> handler) {

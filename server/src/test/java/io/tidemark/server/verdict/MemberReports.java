@@ -38,6 +38,7 @@ public final class MemberReports {
                         ? List.of()
                         : List.of(new Uncovered("broadcasting", "", "", List.of(), List.of("caches"), 1, -1)),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                null);
     }
 }

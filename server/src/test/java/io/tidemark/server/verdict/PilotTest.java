@@ -9,9 +9,13 @@ import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
 import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.core.protocol.verdict.Verdict;
+import io.tidemark.core.report.Repeats;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.server.request.BrokerNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +23,16 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node makes of the reports of an observing master without a slave, whose RocketMQ cluster also has broker-b. */
 class PilotTest {
     @AutoClose
     private final FakeOffsetStore store = new FakeOffsetStore();
+
+    private static final long START_MILLIS = 1_800_000_000_000L;
 
     private long nowMillis;
     private long session = 1;
@@ -36,12 +45,13 @@ class PilotTest {
 
     @BeforeEach
     void claim() {
+        store.clockMillis = () -> START_MILLIS + nowMillis;
         store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
         store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "m:1", 1, false)));
     }
 
     private BrokerMembers startNode() {
-        return new BrokerMembers(store::claims, new BrokerNames("broker-a"), () -> nowMillis);
+        return new BrokerMembers(store, new BrokerNames("broker-a"), () -> nowMillis);
     }
 
     private MemberReport report(long repeats) {
@@ -62,7 +72,8 @@ class PilotTest {
                 List.of(),
                 List.of(),
                 namesGroups ? Map.of("billing", repeats - 10, "audit", 10L) : Map.of(),
-                Map.of("broker-a", false, "broker-b", knowsRetirement));
+                Map.of("broker-a", false, "broker-b", knowsRetirement),
+                namesGroups ? new MemberReport.Running(10, 0) : null);
         assertThat(node.report("", report)).isTrue();
         return report;
     }
@@ -129,7 +140,7 @@ class PilotTest {
 
     @Test
     void aBrokerWithoutThePluginIsNotCoveredAndIsAnAlarmOnlyAfterThePilot() {
-        report(25);
+        LongStream.range(0, 6).forEach(i -> report(25));
         assertThat(node.verdicts())
                 .extracting("broker", "kind")
                 .containsExactly(tuple("broker-a", "observing"), tuple("broker-b", "not-covered"));
@@ -155,5 +166,35 @@ class PilotTest {
         node = startNode();
         assertThat(node.newlyRetired(report(25))).isEmpty();
         assertThat(node.verdicts()).hasSize(1);
+    }
+
+    @Test
+    void anOperatorsMoveIsNoPeakAndAPeakHasItsTime() {
+        report(325);
+        store.operatedMillis = store.nowMillis();
+        report(4_290);
+        nowMillis += 60_000;
+        report(25);
+        assertThat(node.checks().get(0).stake())
+                .extracting("meanWithout", "peakWithout")
+                .containsExactly(175L, 325L);
+        assertThat(node.facts().get(0).peakMillis()).isEqualTo(START_MILLIS + 3_000);
+        assertThat(node.facts().get(0).running()).isEqualTo(new Repeats(10, 10, START_MILLIS + 3_000, 0, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "null", "{\"version\":1,\"brokers\":{\"\":{\"days\":[{}]}}}"})
+    void theFiguresSurviveARestartAndReplaceACorruptFile(String corrupt, @TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("gain.json"), corrupt);
+        GainFile file = new GainFile(directory, node);
+        report(300);
+        file.save();
+
+        node = startNode();
+        new GainFile(directory, node).save();
+        report(100);
+        assertThat(node.checks().get(0).stake())
+                .extracting("periodMillis", "meanWithout", "peakWithout")
+                .containsExactly(3_000L, 200L, 300L);
     }
 }

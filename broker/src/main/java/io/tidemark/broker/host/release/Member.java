@@ -152,6 +152,7 @@ public enum Member {
 
     FIND_QUEUE(REPORTS, Owner.STORE, "findConsumeQueue(String, int)"),
     QUEUE_STORE(REPORTS, Owner.STORE, "getQueueStore()", "5.0.0"),
+    TOPIC_ATTRIBUTES(REPORTS, Owner.TOPIC, "getAttributes()", "5.0.0"),
     FIND_SUBSCRIPTION(REPORTS, Owner.CONSUMERS, "findSubscriptionData(String, String)"),
     SUBSCRIBED_TOPIC(REPORTS, Owner.SUBSCRIPTION, "getTopic()"),
     FILTER_TYPE(REPORTS, Owner.SUBSCRIPTION, "getExpressionType()"),

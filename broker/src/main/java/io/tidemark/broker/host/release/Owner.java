@@ -39,6 +39,7 @@ enum Owner {
     DLEDGER_STORE("dledger.store.DLedgerStore"),
     OFFSET_MANAGER("broker.offset.ConsumerOffsetManager"),
     LIGHT_OFFSET_MANAGER("broker.offset.LmqConsumerOffsetManager"),
+    TOPIC("common.TopicConfig"),
     STATIC_TOPICS("broker.topic.TopicQueueMappingManager"),
     ASSIGNMENTS("broker.processor.QueryAssignmentProcessor"),
     CONSUME_MODES("broker.loadbalance.MessageRequestModeManager"),

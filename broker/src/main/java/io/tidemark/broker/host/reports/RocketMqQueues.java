@@ -61,7 +61,15 @@ public final class RocketMqQueues implements Queues {
 
     @Override
     public long start(String topic, int queueId) {
-        return log.start(topic, queueId);
+        long start = log.start(topic, queueId);
+        return start > 0 && isCompacted(topic) ? 0 : start;
+    }
+
+    /** Consumers read such a topic from a log of its own, which does not expire. */
+    private boolean isCompacted(String topic) {
+        Map<?, ?> attributes = (Map<?, ?>)
+                Member.TOPIC_ATTRIBUTES.call(controller.getTopicConfigManager().selectTopicConfig(topic));
+        return attributes != null && "COMPACTION".equals(attributes.get("cleanup.policy"));
     }
 
     @Override

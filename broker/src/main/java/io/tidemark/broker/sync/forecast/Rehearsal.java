@@ -5,22 +5,24 @@ import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Difference;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.Witness;
+import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.Forecast;
+import io.tidemark.broker.wire.RepeatCount;
 import io.tidemark.broker.wire.Row;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A promotion or restart that changes nothing, and yields a {@link Forecast}. Used once, by one thread. */
 public final class Rehearsal {
+    private final Broker broker;
     private final MessageLog log;
     private final List<String> skippedGroups;
 
@@ -28,8 +30,7 @@ public final class Rehearsal {
     private String details = "";
     private long behindMillis = Forecast.NO_FIGURE;
     private boolean hasCompared;
-    private final Map<String, Long> repeatsByGroup = new HashMap<>();
-    private long repeatsWith;
+    private final RepeatCount count = new RepeatCount();
 
     /** The table that the broker would start from. */
     public interface Table {
@@ -37,9 +38,10 @@ public final class Rehearsal {
         Long get(String row, int queueId);
     }
 
-    public Rehearsal(MessageLog log, List<String> skippedGroups) {
+    public Rehearsal(Broker broker, List<String> skippedGroups) {
         this.skippedGroups = skippedGroups;
-        this.log = log;
+        this.broker = broker;
+        this.log = broker.log();
     }
 
     public void add(Risk found) {
@@ -74,6 +76,9 @@ public final class Rehearsal {
     public void compare(Evidence evidence, Witness witness, Table table, Collection<Row> stored) {
         judge(evidence);
         hasCompared = true;
+        long saved = broker.files().savedDeliveries();
+        long delayed = saved < 0 ? 0 : Math.max(0, evidence.lineage.delays.leadOver(DelayOffsets.NONE) - saved);
+        count.addOwn(delayed, risk != null);
         Comparison comparison = new Comparison(evidence, witness);
         for (Row row : stored) {
             boolean isStorable = !skippedGroups.contains(RowNames.group(row.key()));
@@ -87,15 +92,18 @@ public final class Rehearsal {
                         : Decision.of(comparison.facts(row.key(), row.queueId(i), own, row.offset(i), false)).difference
                                 == Difference.DOUBT;
                 long repeats = Repeats.between(log, row.key(), row.queueId(i), own, row.offset(i));
-                countWithout(row, repeats);
-                if (!isStorable || evidence.uncopied.contains(row.key())) {
-                    repeatsWith += repeats;
-                } else if (isDeclined && (own != null || repeats > 0)) {
-                    repeatsWith += repeats;
+                boolean isLeftOut = !isStorable || evidence.uncopied.contains(row.key());
+                count(row, row.held(i) ? 0 : repeats, isLeftOut || isDeclined);
+                if (!isLeftOut && isDeclined && (own != null || repeats > 0)) {
                     add(Risk.of(evidence));
                 }
             }
         }
+    }
+
+    /** Counts what a slave's own services would write again. */
+    public void countOwnWrites() {
+        count.addOwn(broker.ownRepeats(), risk != null);
     }
 
     /** Counts the progress from a compared row to a later one that the log does not prove, as far as the log has its messages. */
@@ -106,15 +114,13 @@ public final class Rehearsal {
             long repeats = Math.min(
                     Repeats.between(log, later.key(), queueId, table.get(later.key(), queueId), end),
                     Repeats.between(log, later.key(), queueId, Rows.offset(compared, queueId), end));
-            countWithout(later, repeats);
-            repeatsWith += repeats;
+            count(later, repeats, true);
         }
     }
 
-    private void countWithout(Row row, long repeats) {
-        if (repeats > 0) {
-            repeatsByGroup.merge(RowNames.group(row.key()), repeats, Long::sum);
-        }
+    private void count(Row row, long repeats, boolean alsoWith) {
+        String group = RowNames.group(row.key());
+        count.add(group, broker.pops(group), repeats, alsoWith);
     }
 
     public Forecast forecast(Role role, long token) {
@@ -126,13 +132,7 @@ public final class Rehearsal {
                 role.label(),
                 token,
                 behindMillis,
-                hasCompared
-                        ? repeatsByGroup.values().stream()
-                                .mapToLong(Long::longValue)
-                                .sum()
-                        : Forecast.NO_FIGURE,
-                hasCompared ? repeatsWith : Forecast.NO_FIGURE,
-                skippedGroups,
-                repeatsByGroup);
+                hasCompared ? count : null,
+                skippedGroups);
     }
 }

@@ -279,15 +279,19 @@ final class Attachment {
             Claim claim = stored.claim;
             delays.take(evidence);
             boolean timedOut = environment.nanos() - startedNanos >= context.attachTimeoutNanos;
+            if (timedOut) {
+                store.avoided.stopWaiting();
+            }
             Merge merge = new Merge(store, inbox, context.notices, stored, evidence, origin, served);
             TableCopy copy = merge.run();
             if (context.control.changesOffsets()) {
                 store.broker.catalog().restoreTopics(stored.rows.keySet(), evidence.lineage.topicDeletedPosition);
             }
             store.touched.stop();
+            store.avoided.stopWaiting();
             inbox.overruleAdmins(stored.unseen.values());
             preloader.merged(merge.report.outdated);
-            takeover.merged(evidence, merge.report, served.avoidedRepeats(), preloader.wasLate(), timedOut);
+            takeover.merged(evidence, merge.report, served.hasTaken(), preloader.wasLate(), timedOut);
             // The merge may have replaced all such offsets before any consumer got one.
             lowered &= preloader.hasServedEarly() || !served.isEmpty();
             long branch = environment.newId();

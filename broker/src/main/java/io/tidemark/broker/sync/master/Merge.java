@@ -277,7 +277,7 @@ final class Merge {
         if (usable != null) {
             report.unproven += proven == null && usable < clamp(name, queueId, offset, origin.logEnd) ? 1 : 0;
             if (decision.facts.has(Fact.OBSERVER)) {
-                report.addObserved(decision, Repeats.between(store.log, name, queueId, before, usable));
+                store.avoided.offer(name, queueId, before, Repeats.between(store.log, name, queueId, before, usable));
             }
         }
     }

@@ -34,10 +34,6 @@ final class MergeReport {
     /** Whether the merged table has each of Tidemark's offsets or a later one, so that it descends from them. */
     boolean includesStored = true;
 
-    /** The messages that an observer's consumers get again, and those of them in positions that had not moved before the merge. */
-    long observed;
-
-    long observedUnmoved;
     private final Evidence evidence;
 
     MergeReport(Evidence evidence) {
@@ -94,11 +90,6 @@ final class MergeReport {
             boolean mayBeLost = evidence.claim.mark == 0 || facts.has(Fact.RETRY) || !followed;
             droppedChanges += mayBeLost && !facts.has(Fact.UNSEEN) ? 1 : 0;
         }
-    }
-
-    void addObserved(Decision decision, long repeats) {
-        observed += repeats;
-        observedUnmoved += decision.facts.has(Fact.MOVED) ? 0 : repeats;
     }
 
     private void countRewind(Decision decision, @Nullable Long own) {

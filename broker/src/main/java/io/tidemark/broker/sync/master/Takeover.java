@@ -53,21 +53,21 @@ final class Takeover {
     /**
      * Records the term's first merge, once the number of delayed messages is known too.
      *
-     * @param consumed the consumed messages that the taken offsets have passed
+     * @param hasTaken whether the table has any of Tidemark's offsets
      * @param late whether consumers had begun without some of those offsets
      * @param timedOut whether the full mode has stopped waiting for Tidemark by now
      */
-    void merged(Evidence evidence, MergeReport merge, long consumed, boolean late, boolean timedOut) {
+    void merged(Evidence evidence, MergeReport merge, boolean hasTaken, boolean late, boolean timedOut) {
         if (!recorded && evidence.facts.has(Fact.OBSERVER)) {
-            delays.onLoaded(observed(evidence, merge, timedOut));
+            delays.onLoaded(observed(evidence, timedOut));
         } else if (!recorded) {
-            delays.countAvoided(taken(evidence, merge, consumed, late || delays.wasLate()));
+            delays.countAvoided(taken(evidence, merge, hasTaken, late || delays.wasLate()));
         }
         recorded = true;
         standby = null;
     }
 
-    private LongConsumer taken(Evidence evidence, MergeReport merge, long consumed, boolean late) {
+    private LongConsumer taken(Evidence evidence, MergeReport merge, boolean hasTaken, boolean late) {
         String facts = facts(evidence);
         String outcome;
         String text;
@@ -79,38 +79,39 @@ final class Takeover {
             text = "served consumers before it had loaded Tidemark's newest offsets";
         } else {
             outcome = "protected";
-            text = evidence.facts.has(Fact.UP_TO_DATE) && consumed == 0
+            text = evidence.facts.has(Fact.UP_TO_DATE) && !hasTaken
                     ? "its own offsets were at least as new as Tidemark's"
                     : "resumed from Tidemark's offsets";
         }
         Notice objection = merge.objection != null ? merge.objection : evidence.objection();
         return delayed -> {
             boolean kept = merge.objection != null || delays.hasDeclined();
+            long repeats = delayed + (late || delays.hasDeclined() ? 0 : store.broker.ownRepeats());
             if (!facts.isEmpty()) {
                 notices.record(
                         "takeover",
                         (kept ? "did not take all of Tidemark's offsets, because " + reason(objection) : text) + " ("
-                                + facts + "avoided=" + (consumed + delayed) + " outcome=" + (kept ? "kept" : outcome)
-                                + " consumed=" + consumed + " delayed=" + delayed + " declined=" + merge.declined
+                                + facts + "avoided=" + repeats + " outcome=" + (kept ? "kept" : outcome)
+                                + " delayed=" + delayed + " declined=" + merge.declined
                                 + ")");
             }
         };
     }
 
-    private Consumer<@Nullable DelayOffsets> observed(Evidence evidence, MergeReport merge, boolean late) {
+    private Consumer<@Nullable DelayOffsets> observed(Evidence evidence, boolean late) {
         String facts = facts(evidence);
-        String event = facts.isEmpty() ? "" : facts + "avoided=0 outcome=observed ";
-        long consumed = late ? merge.observedUnmoved : merge.observed;
         DelayOffsets proven = late ? DelayOffsets.NONE : evidence.delaysToTake();
+        long own = !late && evidence.log == Evidence.Log.SAME && evidence.isTrusted() ? store.broker.ownRepeats() : 0;
         return loaded -> {
-            long delayed = loaded == null ? 0 : proven.leadOver(loaded);
-            notices.record(
-                    "observed",
-                    evidence.log == Evidence.Log.SAME && !evidence.isTrusted()
-                            ? "cannot tell what tidemarkMode=full would have saved, because the broker's offsets were replaced since it last"
-                                    + " saved them with the plug-in (" + event + evidence + ")"
-                            : "tidemarkMode=full would have saved " + (consumed + delayed) + " repeated messages ("
-                                    + event + "consumed=" + consumed + " delayed=" + delayed + " " + evidence + ")");
+            long repeats = own + (loaded == null ? 0 : proven.leadOver(loaded));
+            String text = evidence.log == Evidence.Log.SAME && !evidence.isTrusted()
+                    ? "cannot tell what tidemarkMode=full would have saved, because the broker's offsets were replaced since it last saved them with the plug-in"
+                    : "tidemarkMode=full would have saved " + repeats + " repeated messages of the broker's own";
+            if (!facts.isEmpty()) {
+                notices.record(
+                        "observed",
+                        text + " (" + facts + "avoided=0 outcome=observed repeats=" + repeats + " " + evidence + ")");
+            }
         };
     }
 

@@ -42,6 +42,16 @@ public interface Broker {
         return false;
     }
 
+    /** Returns how many timer messages, POP retries and commits a stock slave would write again, as of this broker's last moment as one. */
+    default long ownRepeats() {
+        return 0;
+    }
+
+    /** Whether a group has recently read with POP. */
+    default boolean pops(String group) {
+        return false;
+    }
+
     /** Whether POP keeps its records of unacknowledged messages outside the log, or has done so since the start. */
     boolean hasLocalPopRecords();
 

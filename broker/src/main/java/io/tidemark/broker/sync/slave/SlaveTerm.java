@@ -3,6 +3,7 @@ package io.tidemark.broker.sync.slave;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.forecast.Rehearsal;
+import io.tidemark.broker.sync.forecast.Repeats;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.journal.StandbyJournal;
 import io.tidemark.broker.sync.lineage.Checkpoint;
@@ -114,6 +115,22 @@ public final class SlaveTerm extends Term {
     public void committed(String row, int queueId) {
         super.committed(row, queueId);
         standby.committed(row, queueId);
+    }
+
+    @Override
+    public void starting(String row, int queueId) {
+        Long later = served.get(row, queueId);
+        synchronized (standby) {
+            StoredState state = context.control.changesOffsets() ? null : standby.state();
+            later = state == null ? later : Rows.offset(state.rows.get(row), queueId);
+        }
+        if (later != null) {
+            context.store.avoided.offerOnce(
+                    row,
+                    queueId,
+                    Repeats.between(context.store.log, row, queueId, context.store.ownOffset(row, queueId), later));
+            super.starting(row, queueId);
+        }
     }
 
     /** A slave follows no change that was made in Tidemark. */

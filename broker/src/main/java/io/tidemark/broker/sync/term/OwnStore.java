@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.term;
 
+import io.tidemark.broker.gain.AvoidedRepeats;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.StoreRecord;
 import io.tidemark.broker.sync.lineage.TableMark;
@@ -29,6 +30,7 @@ public final class OwnStore {
     public final StoreRecord record;
     public final TouchedPositions touched = new TouchedPositions();
     public final Mode mode;
+    public final AvoidedRepeats avoided;
 
     /** Whether the broker loaded no offsets. A start that fails early leaves such a file, so it is no operator's edit. */
     private final boolean startedBlank;
@@ -38,6 +40,7 @@ public final class OwnStore {
         this.offsets = broker.offsets();
         this.log = broker.log();
         this.mode = mode;
+        this.avoided = new AvoidedRepeats(this::ownOffset, mode == Mode.OBSERVE);
         this.mark = new TableMark(offsets, environment);
         this.record = new StoreRecord(broker.files(), environment::newId, offsets.rows(), log.end(), logger);
         this.startedBlank = !hasOffsets() && !record.hasDelaysReplaced();

@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,7 @@ public final class ServedOffsets {
     private final Map<String, Map<String, Map<Integer, Substitute>>> groups = new HashMap<>();
 
     private volatile boolean empty = true;
-    private final LongAdder avoided = new LongAdder();
+    private volatile boolean hasTaken;
 
     private static final class Substitute {
         /** The table's offset for which this one is served; null if the table lacks the position. */
@@ -81,14 +80,15 @@ public final class ServedOffsets {
     /** Puts an offset from Tidemark into the table. */
     public void take(String row, int queueId, long offset) {
         remove(row, queueId);
-        avoided.add(Repeats.between(store.log, row, queueId, store.ownOffset(row, queueId), offset));
+        hasTaken = true;
+        store.avoided.offer(
+                row, queueId, offset, Repeats.between(store.log, row, queueId, store.ownOffset(row, queueId), offset));
         store.offsets.commit(row, queueId, offset);
         lower(row, queueId, offset, Long.MAX_VALUE);
     }
 
-    /** Returns the number of messages that {@link #take} has moved positions past. */
-    public long avoidedRepeats() {
-        return avoided.sum();
+    public boolean hasTaken() {
+        return hasTaken;
     }
 
     public synchronized void put(String row, int queueId, @Nullable Long own, long served) {

@@ -78,6 +78,11 @@ public abstract class Term {
         return null;
     }
 
+    /** Counts what a consumer gains by the offset that it asks for. */
+    public void starting(String row, int queueId) {
+        context.store.avoided.started(row, queueId);
+    }
+
     /** Reports that a consumer gets an offset. */
     public void serving() {}
 

@@ -45,8 +45,8 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:19               | 100  | 150    | moved         | 150 outdated
             SAME      | 2:19               | 100  | 200    | moved         | 150 forks sent outdated
             SAME      | 2:19               | 120  | 100    | moved         | 150 stamp forks sent outdated
-            SAME      | 2:19               | 100  | 200    | observer      | 100 forks outdated retained observed=100,100
-            SAME      | 2:19               | 100  | 200    | observer moved | 150 forks sent outdated observed=100,0
+            SAME      | 2:19               | 100  | 200    | observer      | 100 forks outdated retained repeats=100
+            SAME      | 2:19               | 100  | 200    | observer moved | 150 forks sent outdated
             SAME      | 2:19               | 100  |        | -             | -1
             SAME      | 2:19 same          | 100  |        | -             | 100 sent
             SAME      | 2:19 unmerged      | 100  |        | -             | 100 stamp forks sent
@@ -144,8 +144,13 @@ class MergeRulesTest extends RulesFixture {
                 + " dropped".repeat(merge.report.droppedChanges)
                 + " retained"
                         .repeat(context.inbox.retained.supersede(row -> true).size())
-                + (merge.report.observed == 0
-                        ? ""
-                        : " observed=" + merge.report.observed + "," + merge.report.observedUnmoved);
+                + observedRepeats();
+    }
+
+    /** Returns what an observer counts for a consumer that starts now. */
+    private String observedRepeats() {
+        context.store.avoided.started(ROW, 0);
+        String record = context.store.avoided.takeRecord(true, false, () -> "", Long.MAX_VALUE);
+        return record == null ? "" : record.replaceFirst(".*mode=(?:observe(.*)|full.*)\\)", "$1");
     }
 }

@@ -20,7 +20,8 @@ public enum LagCause {
     PAUSED(9),
     READ_FORBIDDEN(10),
     BROADCASTING(11),
-    RESET_LOST(12);
+    RESET_LOST(12),
+    STALE_LOCK(13);
 
     private final int code;
     private final String token = name().toLowerCase(Locale.ROOT).replace('_', '-');

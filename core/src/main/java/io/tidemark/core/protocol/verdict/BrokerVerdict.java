@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * @param judgedBy "failover", or "restart" if the broker has no slave and has not lost one
  * @param observing whether every member whose mode is known only observes
  * @param repeatsWithout about how many messages a failover would repeat now without Tidemark. It assumes that all
- *     consumers restart or rebalance; one that keeps its queues continues from its own memory
+ *     consumers restart or rebalance; one that keeps its queues continues from its own memory. It includes delayed messages and the
+ *     broker's other own writes
  * @param repeatsWith the same with Tidemark in its full mode
  * @param skippedGroups some of the groups that Tidemark cannot store; empty unless the account may read all groups
  * @param members the master, if it is known, and then the others

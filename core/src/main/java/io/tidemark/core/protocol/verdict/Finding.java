@@ -4,7 +4,7 @@ package io.tidemark.core.protocol.verdict;
 record Finding(Verdict verdict, String kind, String cause, String remedy) {
     private static final String CHECK_PLUGIN =
             "Run 'mqadmin brokerStatus' on it, and correct what tidemarkCause names. If there is no"
-                    + " tidemarkCause, put the current tidemark-broker jar into its lib/, set tidemarkServers, and restart it.";
+                    + " tidemarkCause, put the current tidemark-broker jar into its lib/, set tidemarkServers and at first tidemarkMode=observe, and restart it.";
 
     static final Finding FAILOVER =
             new Finding(Verdict.PROTECTED, "", "Every slave would resume from Tidemark's offsets.", "");

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param uncovered the exceptions to the forecast, without members; null if the jar or a relaying node is of 0.4.0
  * @param topGroups the highest shares of the forecast's {@code repeatsWithout}, by group
  * @param neighbours some other brokers of the member's RocketMQ cluster, each with whether an operator has retired it
+ * @param running the part of the forecast's repeats that consumers get even if they keep running; null before 0.6.0
  */
 public record MemberReport(
         String address,
@@ -38,7 +39,8 @@ public record MemberReport(
         List<Peer> peers,
         @Nullable List<Uncovered> uncovered,
         Map<String, Long> topGroups,
-        Map<String, Boolean> neighbours) {
+        Map<String, Boolean> neighbours,
+        @Nullable Running running) {
     public static final int BYTES_MAX = 16 << 10;
 
     private static final int VERSION = 1;
@@ -85,7 +87,8 @@ public record MemberReport(
                 peers,
                 null,
                 Map.of(),
-                Map.of());
+                Map.of(),
+                null);
     }
 
     /**
@@ -123,6 +126,9 @@ public record MemberReport(
      */
     public record Peer(String link, boolean connected, long sinceMillis) {}
 
+    /** Numbers of messages, without Tidemark and with it. */
+    public record Running(long without, long with) {}
+
     /** Returns a copy without the peers that were lost at least this long before the report. */
     public MemberReport withoutPeersLostFor(long millis) {
         List<Peer> rest = peers.stream()
@@ -141,7 +147,8 @@ public record MemberReport(
                 rest,
                 uncovered,
                 topGroups,
-                neighbours);
+                neighbours,
+                running);
     }
 
     public byte[] encode() {
@@ -172,7 +179,7 @@ public record MemberReport(
             out.varint(uncovered.size() + 1);
             uncovered.forEach(each -> write(out, each));
         }
-        if (uncovered != null && !(topGroups.isEmpty() && neighbours.isEmpty())) {
+        if (uncovered != null && !(topGroups.isEmpty() && neighbours.isEmpty() && running == null)) {
             out.varint(topGroups.size());
             topGroups.forEach((group, repeats) -> {
                 out.text(group);
@@ -183,6 +190,10 @@ public record MemberReport(
                 out.text(broker);
                 out.uint8(isRetired ? 1 : 0);
             });
+            if (running != null) {
+                out.varint(running.without());
+                out.varint(running.with());
+            }
         }
         return out.toBytes();
     }
@@ -223,7 +234,10 @@ public record MemberReport(
                         : byName(in, "topGroups", ELEMENTS_MAX, () -> number(in, "repeats")),
                 in.position() == bytes.length
                         ? Map.of()
-                        : byName(in, "neighbours", NEIGHBOURS_MAX, () -> in.flags(1) != 0));
+                        : byName(in, "neighbours", NEIGHBOURS_MAX, () -> in.flags(1) != 0),
+                in.position() == bytes.length
+                        ? null
+                        : new Running(number(in, "runningWithout"), number(in, "runningWith")));
     }
 
     private static <V> Map<String, V> byName(BodyReader in, String what, int max, Supplier<V> value) {

@@ -111,7 +111,7 @@ public final class Verdicts {
                                 && heard.report().forecast().token() == claim.token());
         Finding finding = master == null ? withoutMaster(claim) : withMaster(master);
         boolean alone = master != null && members.size() == 1;
-        if (finding.verdict() == Verdict.PROTECTED && !settled) {
+        if ((finding.verdict() == Verdict.PROTECTED || finding.kind().equals(OBSERVING)) && !settled) {
             finding = Finding.SETTLING;
         }
         Optional<Forecast> worst = successors.stream().anyMatch(forecast -> forecast.repeatsWith() < 0)

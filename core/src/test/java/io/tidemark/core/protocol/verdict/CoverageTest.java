@@ -32,7 +32,8 @@ class CoverageTest {
                 new Forecast(Verdict.PROTECTED, "", "", "", token == 0 ? "slave" : "master", token, 0, 9, 0, List.of());
         return new Heard(
                 new MemberReport(
-                        address, 1, 1, false, "full", jar, rocketMq, forecast, "", List.of(), its, Map.of(), Map.of()),
+                        address, 1, 1, false, "full", jar, rocketMq, forecast, "", List.of(), its, Map.of(), Map.of(),
+                        null),
                 0);
     }
 
@@ -88,7 +89,10 @@ class CoverageTest {
 
         assertThat(body).startsWith(released);
         assertThat(MemberReport.decode(released).uncovered()).isNull();
-        assertThat(MemberReport.decode(Arrays.copyOf(body, body.length + 3))).isEqualTo(report);
+        assertThat(MemberReport.decode(Arrays.copyOf(body, body.length + 5)))
+                .usingRecursiveComparison()
+                .ignoringFields("running")
+                .isEqualTo(report);
         assertThat(report.withoutPeersLostFor(0)).isEqualTo(report);
         for (byte[] bad : List.of(
                 Arrays.copyOf(body, body.length - 1),

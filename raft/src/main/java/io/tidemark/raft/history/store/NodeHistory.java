@@ -49,6 +49,9 @@ public final class NodeHistory implements History, AutoCloseable {
     private final GapFiller filler;
     private final HistoryReads reads;
 
+    /** Null if the entries' times come from no real clock. */
+    private volatile @Nullable MisdatedTimes misdated;
+
     /**
      * Where a node keeps its history.
      *
@@ -108,6 +111,18 @@ public final class NodeHistory implements History, AutoCloseable {
         start(CHECK_INTERVAL);
     }
 
+    /** Makes reads reject these times. */
+    public void exclude(MisdatedTimes times) {
+        misdated = times;
+    }
+
+    private void requireDated(long timeMillis, HistoryReads.Access access) throws HistoryReads.Failure {
+        MisdatedTimes times = misdated;
+        if (times != null) {
+            times.requireDated(timeMillis, access);
+        }
+    }
+
     void start(Duration checkInterval) {
         peers.serve(GapFiller.CHANNEL, this::servePeer);
         writer.start(checkInterval);
@@ -120,6 +135,7 @@ public final class NodeHistory implements History, AutoCloseable {
     public void events(HistoryRange range, String cursor, int max, ReadListener<HistoryPage<HistoryEvent>> listener) {
         submit(listener, access -> {
             PageCursor from = parse(cursor, PageCursor::parse);
+            requireDated(range.untilMillis(), access);
             if (!range.filter().deletions()) {
                 return access.read((store, view) -> new EventReads(view, from, limit(max), isFilling(view)).of(range));
             }
@@ -159,6 +175,9 @@ public final class NodeHistory implements History, AutoCloseable {
             ReadListener<HistoryPage<KnownOffset>> listener) {
         submit(listener, access -> {
             PageCursor from = parse(cursor, PageCursor::parse);
+            if (!point.isRevision()) {
+                requireDated(point.value(), access);
+            }
             FrozenOffsets frozen = table.freeze();
             Mark now = Mark.of(frozen.summary());
             if (point.isRevision() && point.value() > now.index()) {

@@ -8,9 +8,11 @@ import io.tidemark.core.command.CloneGroup;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CreateBookmark;
 import io.tidemark.core.command.DeleteBookmark;
+import io.tidemark.core.command.NoteBroker;
 import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.OffsetView;
+import io.tidemark.core.report.BrokerNote;
 import io.tidemark.raft.apply.EntryChanges;
 import io.tidemark.raft.history.HistoryEvent;
 import java.util.ArrayList;
@@ -52,6 +54,9 @@ record StoredEvent(Mark at, Author author, String group, String subject, long po
             subject = "from group " + clone.source().group();
         } else if (command instanceof BrokerCommand broker) {
             subject = HistoryEvent.subjectOf(broker.broker());
+            group = broker instanceof NoteBroker note && note.informational()
+                    ? BrokerNote.parse(note.notice().text()).group()
+                    : "";
         }
         Author author = entry instanceof Authored authored
                 ? authored.author()

@@ -51,7 +51,7 @@ public final class ListBrokersHandler implements RequestHandler {
     }
 
     private BrokerListBody list() {
-        List<BrokerListBody.Broker> states = BrokerStates.of(store.claims(), brokers, System.currentTimeMillis());
+        List<BrokerListBody.Broker> states = BrokerStates.of(store.claims(), brokers, store.nowMillis());
         // The level is read after the claims and never falls, so a list with brokers is always supported.
         return new BrokerListBody(store.status().table().formatLevel() >= FormatLevel.CLAIMS, states);
     }

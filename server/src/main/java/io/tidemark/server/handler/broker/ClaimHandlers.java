@@ -46,7 +46,8 @@ public final class ClaimHandlers {
         store.readClaim(
                 NameFields.requireBroker(request.extFields(), brokers),
                 new ReadResponder<>(exchange, (revision, claim) -> {
-                    ExtFields fields = header(revision, claim).toFields();
+                    ExtFields fields =
+                            header(revision, claim, store.nowMillis()).toFields();
                     exchange.succeed(store.isLeader() ? fields : fields.with(FieldName.FOLLOWER, "true"));
                 }));
     }
@@ -108,7 +109,7 @@ public final class ClaimHandlers {
         return Authors.shortened(reason, Author.TEXT_LENGTH_MAX);
     }
 
-    static ClaimResponseHeader header(long revision, Optional<Claim> found) {
+    static ClaimResponseHeader header(long revision, Optional<Claim> found, long nowMillis) {
         if (found.isEmpty()) {
             return ClaimResponseHeader.unclaimed(revision);
         }
@@ -123,7 +124,7 @@ public final class ClaimHandlers {
                 claimant.session(),
                 claimant.acting(),
                 claim.sequence(),
-                claim.idleMillis(System.currentTimeMillis()),
+                claim.idleMillis(nowMillis),
                 progress.mark(),
                 progress.markEpoch(),
                 progress.logPosition(),

@@ -39,7 +39,8 @@ public final class FollowBrokerHandler implements RequestHandler {
     }
 
     private void respond(RequestExchange exchange, long revision, BrokerUpdate update) {
-        ExtFields fields = ClaimHandlers.header(revision, update.claim()).toFields();
+        ExtFields fields = ClaimHandlers.header(revision, update.claim(), store.nowMillis())
+                .toFields();
         long pauseMillis = Pauses.ofSlave(Pauses.ofMaster(store), System.nanoTime() / 1_000_000);
         if (pauseMillis > 0) {
             fields = fields.with(FieldName.PAUSE_MILLIS, Long.toString(pauseMillis));

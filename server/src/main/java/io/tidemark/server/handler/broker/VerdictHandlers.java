@@ -7,11 +7,20 @@ import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.VerdictListBody;
+import io.tidemark.core.report.BrokerEvent;
+import io.tidemark.core.report.BrokerFacts;
+import io.tidemark.core.report.SiteReport;
 import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.ReadListener;
+import io.tidemark.raft.StoreFailure;
+import io.tidemark.raft.history.History;
+import io.tidemark.raft.history.HistoryEvent;
+import io.tidemark.raft.history.HistoryPage;
+import io.tidemark.raft.history.HistoryRange;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Need;
 import io.tidemark.server.request.BrokerNames;
@@ -22,7 +31,11 @@ import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import io.tidemark.server.verdict.BrokerMembers;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles {@code REPORT_MEMBER}, {@code CHECK_BROKERS} and {@code RETIRE_MEMBERS}. Each begins with a linearizable read.
@@ -71,9 +84,48 @@ public final class VerdictHandlers {
         }));
     }
 
-    /** Returns all verdicts. The list can take megabytes, so it runs as a scan. */
+    /** Returns all verdicts, and on request the report on them. */
     public void check(RemotingCommand request, RequestExchange exchange) {
         boolean named = access.allows(exchange.caller(), () -> List.of(new Need(Permission.GET, "", "")));
+        String report = request.extFields().getOr(FieldName.REPORT, "");
+        switch (report) {
+            case "" -> respond(exchange, named, null);
+            case "state" -> respond(exchange, named, SiteReport.Failovers.UNREAD);
+            case "failovers" -> readFailovers(named, failovers -> respond(exchange, named, failovers));
+            default -> throw InvalidFieldException.bad(FieldName.REPORT, report, "state or failovers");
+        }
+    }
+
+    /** The figures do not need the history, so its failure only leaves out the failovers. */
+    private void readFailovers(boolean mayRead, Consumer<SiteReport.Failovers> then) {
+        if (!mayRead) {
+            then.accept(SiteReport.Failovers.unreadable("the account lacks the permission GET for *@*"));
+            return;
+        }
+        store.history().events(HistoryRange.of(""), "", History.PAGE_POSITIONS_MAX, new ReadListener<>() {
+            @Override
+            public void completed(long revision, HistoryPage<HistoryEvent> page) {
+                List<BrokerEvent.Source> events = page.items().stream()
+                        .flatMap(event -> BrokerEvent.brokerOf(event.subject(), brokers.told("")).stream()
+                                .map(broker -> new BrokerEvent.Source(
+                                        event.revision(),
+                                        event.timeMillis(),
+                                        broker,
+                                        event.author().reason())))
+                        .toList();
+                then.accept(SiteReport.Failovers.of(
+                        events, page.complete() && page.next().isEmpty()));
+            }
+
+            @Override
+            public void failed(StoreFailure failure) {
+                then.accept(SiteReport.Failovers.unreadable(failure.remark()));
+            }
+        });
+    }
+
+    /** The list can take megabytes, so it runs as a scan. Without {@code failovers}, it has no report. */
+    private void respond(RequestExchange exchange, boolean named, SiteReport.@Nullable Failovers failovers) {
         scans.submit(exchange, Consistency.LINEARIZABLE, new TableScan() {
             @Override
             public boolean looksAtEveryRow() {
@@ -87,11 +139,15 @@ public final class VerdictHandlers {
 
             @Override
             public void respond(ScanResponder responder) {
-                List<BrokerCheck> verdicts = members.checks().stream()
-                        .map(verdict -> named ? verdict : verdict.withoutGroups())
+                List<BrokerFacts> facts = members.facts().stream()
+                        .map(broker -> named ? broker : broker.withoutGroups())
                         .toList();
-                responder.succeed(
-                        AnswerHeader.success(responder.revision()).toFields(), new VerdictListBody(verdicts).encode());
+                Map<String, Object> body = new LinkedHashMap<>(
+                        Map.of("brokers", facts.stream().map(BrokerFacts::check).toList()));
+                if (failovers != null) {
+                    body.put("report", SiteReport.of(store.nowMillis(), facts, members.retired(facts), failovers));
+                }
+                responder.succeed(AnswerHeader.success(responder.revision()).toFields(), JsonBody.encode(body));
             }
         });
     }

@@ -3,6 +3,7 @@ package io.tidemark.server.handler.lag;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.lag.DescribeGroupLagRequestHeader;
@@ -41,10 +42,7 @@ public final class DescribeGroupLagHandler implements RequestHandler {
     public void handle(RemotingCommand request, RequestExchange exchange) {
         DescribeGroupLagRequestHeader header = DescribeGroupLagRequestHeader.from(request.extFields());
         String group = NameFields.requireGroup(request.extFields(), FieldName.CONSUMER_GROUP);
-        scans.submit(
-                exchange,
-                header.consistency(),
-                new GroupScan(group, header.paging(), LosingItems.from(request.extFields())));
+        scans.submit(exchange, header.consistency(), new GroupScan(group, header.paging(), request.extFields()));
     }
 
     private final class GroupScan implements TableScan {
@@ -61,9 +59,9 @@ public final class DescribeGroupLagHandler implements RequestHandler {
         /** Null until the group's first row. */
         private @Nullable LagView view;
 
-        GroupScan(String group, LagPaging paging, LosingItems losing) {
+        GroupScan(String group, LagPaging paging, ExtFields fields) {
             this.tally = new GroupTally(group);
-            this.page = new LagPage<>(paging, losing);
+            this.page = new LagPage<>(paging, fields);
             this.withoutOffsetMax = paging.after().isEmpty() ? paging.max() : 0;
             this.large = paging.max() > LagPaging.MAX_DEFAULT;
         }

@@ -26,7 +26,8 @@ final class LagPage<T> {
     private final LosingItems losingItems;
     private final @Nullable Place after;
     private final Map<GroupStatus, Long> statuses = new EnumMap<>(GroupStatus.class);
-    private final NavigableMap<Place, T> items = new TreeMap<>(Place.ORDER);
+    private final Comparator<Place> order;
+    private final NavigableMap<Place, T> items;
     private long unknown;
     private long losing;
     private boolean more;
@@ -65,9 +66,11 @@ final class LagPage<T> {
         }
     }
 
-    /** @throws InvalidFieldException if the cursor is malformed */
-    LagPage(LagPaging paging, LosingItems losingItems) {
-        this.losingItems = losingItems;
+    /** @throws InvalidFieldException if the cursor or another field is malformed */
+    LagPage(LagPaging paging, ExtFields fields) {
+        this.losingItems = LosingItems.from(fields);
+        this.order = fields.flag(FieldName.REVERSE) ? Place.ORDER.reversed() : Place.ORDER;
+        this.items = new TreeMap<>(order);
         this.paging = paging;
         this.after = paging.after().isEmpty() ? null : Place.of(paging.after());
     }
@@ -86,8 +89,8 @@ final class LagPage<T> {
                 queueId,
                 name);
         if (!admits(standing)
-                || (after != null && Place.ORDER.compare(place, after) <= 0)
-                || (more && Place.ORDER.compare(place, items.lastKey()) > 0)) {
+                || (after != null && order.compare(place, after) <= 0)
+                || (more && order.compare(place, items.lastKey()) > 0)) {
             return;
         }
         items.put(place, item);

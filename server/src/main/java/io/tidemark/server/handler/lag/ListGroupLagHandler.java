@@ -51,10 +51,7 @@ public final class ListGroupLagHandler implements RequestHandler {
         if (!header.brokerName().isEmpty()) {
             NameFields.requireBroker(fields, brokers);
         }
-        scans.submit(
-                exchange,
-                header.consistency(),
-                new GroupsScan(header, BrokerScope.of(fields, brokers), LosingItems.from(fields)));
+        scans.submit(exchange, header.consistency(), new GroupsScan(header, BrokerScope.of(fields, brokers), fields));
     }
 
     /**
@@ -70,11 +67,11 @@ public final class ListGroupLagHandler implements RequestHandler {
         /** A time by which the table kept moved times. A position without such a time has not moved since. */
         private long trackedSinceMillis;
 
-        GroupsScan(ListGroupLagRequestHeader header, BrokerScope scope, LosingItems losing) {
+        GroupsScan(ListGroupLagRequestHeader header, BrokerScope scope, ExtFields fields) {
             this.header = header;
             this.scope = scope;
             this.search = header.search().toLowerCase(Locale.ROOT);
-            this.page = new LagPage<>(header.paging(), losing);
+            this.page = new LagPage<>(header.paging(), fields);
         }
 
         @Override

@@ -6,7 +6,6 @@ import {dayAndTime, number} from "./words.js";
 import {fillLinks, fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
 import {HOUR, RANGES} from "./ranges.js";
-import {joinTakeovers} from "./takeovers.js";
 
 const GROUPS_NAMED_MAX = 3;
 
@@ -16,13 +15,6 @@ export class ChangesView {
 
     /** The node's clock minus the browser's, so that the range is right on a computer whose clock is wrong. */
     #clockDifference = 0;
-
-    #claims;
-
-    /** @param claims the ClaimsView, which knows the default broker's name */
-    constructor(claims) {
-        this.#claims = claims;
-    }
 
     /** Starts polling a view, and returns a function that stops it. */
     open(view) {
@@ -38,7 +30,6 @@ export class ChangesView {
         let history;
         try {
             history = await withFailovers(await askEvents("/api/v1/history", {sinceMillis}, signal), {sinceMillis}, signal);
-            history.events = joinTakeovers(history.events, await this.#claims.loadedDefaultName());
         } catch (failure) {
             if (!signal.aborted) {
                 setText(this.#section.querySelector(".message"), `History is not available: ${failure.message}`);
@@ -65,9 +56,9 @@ export class ChangesView {
     }
 }
 
-function subjectCell({groups, note, partial}) {
-    if (note?.broker) {
-        return {text: note.broker, href: hrefOf({view: "brokers", broker: note.broker})};
+function subjectCell({groups, row, partial}) {
+    if (row !== undefined) {
+        return {text: row.broker, href: hrefOf({view: "brokers", broker: row.broker})};
     }
     if (groups.length <= 1) {
         return groups.length === 0 ? "–" : {text: groups[0], href: hrefOf({group: groups[0]})};

@@ -17,6 +17,7 @@ export class ClusterView {
 
     /** The arguments of the last call of show, or null while the node does not respond. */
     #last = null;
+    #report;
     #groups;
 
     constructor() {
@@ -30,33 +31,29 @@ export class ClusterView {
     /**
      * @param cluster the response of /api/v1/cluster
      * @param health the response of /health/ready
-     * @param brokers the brokers in the response of /api/v1/brokers
-     * @param verdicts the result of BrokersView.verdicts
      */
-    show(cluster, health, brokers, verdicts) {
+    show(cluster, health) {
         this.#node = cluster.node;
         this.#answeredAt = timeOfDay(Date.now());
         document.body.classList.remove("outdated");
         setText(document.getElementById("seen-by"), `as seen by ${cluster.node} at ${this.#answeredAt}, version ${cluster.version}`);
         fillTable(document.getElementById("members"), cluster.members.map(memberRow));
-        this.#last = [cluster, health, brokers, verdicts];
-        showVerdict(judge(...this.#last, this.#groups));
+        this.#last = [cluster, health];
+        showVerdict(judge(...this.#last, this.#report, this.#groups));
     }
 
     /** @param groups a result of GroupWatch */
     showGroups(groups) {
         this.#groups = groups;
         if (this.#last !== null) {
-            showVerdict(judge(...this.#last, groups));
+            showVerdict(judge(...this.#last, this.#report, groups));
         }
     }
 
     /** Keeps the summary from contradicting the views until the next poll of the cluster. */
-    showVerdicts(verdicts) {
-        if (this.#last !== null) {
-            this.#last = this.#last.with(-1, verdicts);
-            showVerdict(judge(...this.#last, this.#groups));
-        }
+    showReport(report) {
+        this.#report = report;
+        this.showGroups(this.#groups);
     }
 
     showSilence() {
@@ -77,13 +74,12 @@ export function memberRole(member) {
 function memberRow(member) {
     const address = member.clientAddress || "–"; // unknown until the member has responded once
     if (!member.reachable) {
-        return [member.name, memberRole(member), "–", "–", "–", address, "–"];
+        return [member.name, memberRole(member), "–", "–", address, "–"];
     }
     return [
         member.name,
         memberRole(member),
         number(member.term),
-        number(member.applied),
         number(member.behind),
         address,
         member.trouble.length === 0 ? "None" : {text: member.trouble.join("; "), sign: "warning"},

@@ -1,8 +1,7 @@
 /** Loads history's events, and words them as table cells. Does not use the DOM. */
 
 import {ask, askPages, LONG_TIMEOUT_MILLIS} from "./ask.js";
-import {count, dayAndTime, number, since} from "./words.js";
-import {headlineOf, outcomeOf} from "./takeovers.js";
+import {count, dayAndTime, label as capitalized, number, since} from "./words.js";
 import {operationsOf} from "./history.js";
 
 /** Bounds the changed positions that are loaded for a list of events. */
@@ -11,18 +10,8 @@ const PAGES_MAX = 5;
 
 const OPERATIONS_MAX = 50;
 
-/** The kinds of event. Those with a reason why not cannot be undone. */
-const KINDS = new Map([
-    ["SET", {title: "Set"}],
-    ["RESET", {title: "Reset"}],
-    ["IMPORT", {title: "Import"}],
-    ["DELETE", {title: "Delete"}],
-    ["CLONE", {title: "Clone"}],
-    ["UNDO", {title: "Undo"}],
-    ["BOOKMARK", {title: "Bookmark", whyNot: "It changed no offset."}],
-    ["CLAIM", {title: "Claim", whyNot: "A claim cannot be undone."}],
-    ["REWIND", {title: "Backward move", whyNot: "Undoing it could skip messages."}],
-]);
+const UNDOABLE = ["SET", "RESET", "IMPORT", "DELETE", "CLONE", "UNDO"];
+const WHY_NO_UNDO = {BOOKMARK: "It changed no offset.", CLAIM: "It changed no offset.", REWIND: "Undoing it could skip messages."};
 
 /** Returns the newest events of a history path. */
 export function askEvents(path, fields, signal) {
@@ -47,7 +36,7 @@ export async function withFailovers(history, fields, signal) {
  * @param nothing the note if there is no event
  */
 export function operationsShown(history, listAll, nothing) {
-    const all = operationsOf(history.events);
+    const all = operationsOf(history.events.filter(({title}) => title !== ""));
     const truncated = history.next !== null;
     const {cutRevision = history.events.at(-1)?.revision} = history;
     const operations = all.slice(0, OPERATIONS_MAX).map((operation) => ({...operation, partial: truncated && operation.oldestRevision === cutRevision}));
@@ -62,8 +51,9 @@ export function operationsShown(history, listAll, nothing) {
 
 /** Returns the cells Event, When, Who, Why and Undo. An operation's label, if it has one, comes first. */
 export function eventCells(operation, nowMillis) {
-    if (operation.note !== undefined) {
-        return brokerEventCells(operation, nowMillis);
+    if (operation.row !== undefined) {
+        const {kind, detail} = operation.row;
+        return [{text: operation.title}, when(operation.timeMillis, nowMillis), kind === "forget" ? authorOf(operation) : "", detail, ""];
     }
     const {label, changes, partial, undoes, undoneBy} = operation;
     const undo = undoOf(operation);
@@ -78,31 +68,13 @@ export function eventCells(operation, nowMillis) {
     ];
     return [
         {
-            text: `${label ? `${label}. ` : ""}${titleOf(operation)}${undoes > 0 ? ` of revision ${undoes}` : ""}`,
+            text: `${label ? `${label}. ` : ""}${capitalized(operation.title)}${undoes > 0 ? ` of revision ${undoes}` : ""}`,
             note: details.filter((detail) => detail !== "").join("; "),
         },
         when(operation.timeMillis, nowMillis),
         authorOf(operation),
         operation.reason || "–",
         undo,
-    ];
-}
-
-function titleOf({kind, reason}) {
-    return kind === "REWIND" && reason.startsWith("reset lost") ? "Reset lost" : KINDS.get(kind)?.title ?? kind;
-}
-
-/** Returns the same cells for a broker's event from joinTakeovers. None can be undone. */
-function brokerEventCells(event, nowMillis) {
-    const {note} = event;
-    // The headline already has an observer's estimate and a count of skips.
-    const said = note.kind === "survivors" || note.event !== "" && note.observed && note.repeats >= 0 ? "" : note.sentence;
-    return [
-        {text: headlineOf(note)},
-        when(event.timeMillis, nowMillis),
-        note.kind === "forget" ? authorOf(event) : "",
-        note.event === "" ? said : {...outcomeOf(note), note: said},
-        "",
     ];
 }
 
@@ -119,8 +91,7 @@ export function authorOf({kind, account, address}) {
 
 /** Returns {command}, or {text} with the reason why the event cannot be undone. */
 export function undoOf({kind, revision}) {
-    const {whyNot} = KINDS.get(kind) ?? {whyNot: "–"};
-    return whyNot === undefined ? {command: `tidemark undo ${revision}`} : {text: whyNot};
+    return UNDOABLE.includes(kind) ? {command: `tidemark undo ${revision}`} : {text: WHY_NO_UNDO[kind] ?? "–"};
 }
 
 /** Summarizes changes: one in full, and several by their directions. */

@@ -125,7 +125,9 @@ export class GroupCharts {
         this.#lag.show({...axis, points: lags, reading: lagText(summary), note: waiting ? `time lag ${timeLagText(summary)}` : ""});
         // The window is a little shorter than a step, because samples are not exactly a step apart.
         const rates = messageRates(sums, summary.unknownPositions > 0 ? [] : lags, this.#jumps, 0.9 * this.#range.stepMillis);
-        this.#traffic.show({...axis, points: rates, reading: (rates.at(-1)?.[1] ?? null) === null ? "measuring …" : ""});
+        // The figures above have the present rates if a broker reports them. The chart then gives a value only under the pointer.
+        const measured = summary.unknownPositions > 0 ? "" : "\u00a0";
+        this.#traffic.show({...axis, points: rates, reading: (rates.at(-1)?.[1] ?? null) === null ? "measuring …" : measured});
         setText(document.getElementById("chart-limits"), [
             this.#marks.some((mark) => mark.timeMillis >= axis.from) ? "The numbered lines are the events below." : "",
             this.#range.millis > HOUR ? "Lag and messages in are known for one hour." : "",

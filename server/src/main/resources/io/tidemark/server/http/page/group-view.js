@@ -11,8 +11,8 @@ import {HistoryView} from "./history-view.js";
 import {currentView, hrefOf, listOf} from "./address.js";
 import {isUnknown, lagCell, showsLastCommit, statusCell, statusFields, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
 import {keyOf} from "./history.js";
-import {nextSteps, stepsAfterDeletion} from "./next-steps.js";
-import {onSort, showOrder} from "./sorting.js";
+import {shownStep, stepsAfterDeletion} from "./next-steps.js";
+import {nextOrder, onSort, orderFields, showOrder} from "./sorting.js";
 
 const PAGE_POSITIONS = 100;
 
@@ -24,18 +24,15 @@ export class GroupView {
     #steps = document.getElementById("steps");
     #charts = new GroupCharts();
     #history = new HistoryView();
-    #brokers;
     #group = "";
 
     /** From the last response of /api/v1/groups/NAME: the rates by position, and the number of held positions. */
     #rates = new Map();
     #held = 0;
 
-    /** @param brokers the ClaimsView, which knows the default broker's name */
-    constructor(brokers) {
-        this.#brokers = brokers;
+    constructor() {
         onSort(this.#positions.querySelector("table"), (order) =>
-            location.hash = hrefOf({...currentView(), order: order === "worst" ? "" : order, cursor: ""}));
+            location.hash = hrefOf({...currentView(), order: nextOrder(currentView().order, order), cursor: ""}));
     }
 
     /** Starts polling a view, and returns a function that stops it. */
@@ -51,7 +48,7 @@ export class GroupView {
             setText(this.#message, "Loading …");
         }
         document.getElementById("all-groups").href = hrefOf(listOf(view));
-        showOrder(this.#positions.querySelector("table"), view.order || "worst");
+        showOrder(this.#positions.querySelector("table"), ...Object.values(orderFields(view.order)));
         this.#charts.open(view);
         const name = encodeURIComponent(view.group);
         // Separate loops, because history needs a leader and must not delay the status.
@@ -65,7 +62,7 @@ export class GroupView {
 
     async #refreshLag(view, name, signal) {
         const positions = (status, after, sort) => ask(`/api/v1/lag/${name}`,
-            {...statusFields(status), after, sort, max: PAGE_POSITIONS, consistency: "stale"}, signal, LONG_TIMEOUT_MILLIS);
+            {...statusFields(status), after, ...orderFields(sort), max: PAGE_POSITIONS, consistency: "stale"}, signal, LONG_TIMEOUT_MILLIS);
         let page;
         let worst;
         try {
@@ -85,7 +82,7 @@ export class GroupView {
         }
         if (!signal.aborted) {
             setText(this.#message, "");
-            this.#showDetails(true, nextSteps(worst.summary, positionsOf(worst), this.#brokers.defaultName()));
+            this.#showDetails(true, worst.steps.map(shownStep));
             this.#showSummary(page);
             this.#showPositions(view, page);
             this.#charts.showLag(page);
@@ -187,7 +184,7 @@ export class GroupView {
             timeLagText(position),
             position.offset < 0 ? "none" : number(position.offset),
             position.queueEnd === undefined ? "unknown" : number(position.queueEnd),
-            rate(this.#rates.get(keyOf(position)) ?? null),
+            (this.#rates.get(keyOf(position)) ?? null) === null ? "" : rate(this.#rates.get(keyOf(position))),
             since(position.movedMillis, page.timeMillis),
             consumerCell(position),
         ]), positions.map((position) => ({key: keyOf(position), status: statusOf(position).key})));
@@ -222,7 +219,7 @@ function catchUpOf({status, lag, catchUpMillis, outPerSecond}) {
     if (catchUpMillis !== undefined) {
         return {value: ago(catchUpMillis), unit: "at these rates"};
     }
-    if (outPerSecond === undefined || lag === undefined) {
+    if (status === "STALLED" || status === "STOPPED" || outPerSecond === undefined || lag === undefined) {
         return {value: "–"};
     }
     // A healthy group also has a small lag that never reaches 0.

@@ -7,7 +7,7 @@ import {DeletedView} from "./deleted-view.js";
 import {fillLinks, fillTable, setText} from "./rows.js";
 import {hasDeadLetters, isUnknown, lagCell, showsLastCommit, statusCell, statusFields, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
 import {number, since} from "./words.js";
-import {onSort, showOrder} from "./sorting.js";
+import {nextOrder, onSort, orderFields, showOrder} from "./sorting.js";
 import {visible} from "./text.js";
 
 const PAGE_GROUPS = 50;
@@ -38,7 +38,7 @@ export class GroupsView {
                 changed();
             }, TYPING_MILLIS);
         });
-        onSort(this.#section.querySelector("table"), (sort) => location.hash = firstPageOf({...currentView(), sort}));
+        onSort(this.#section.querySelector("table"), (sort) => location.hash = firstPageOf({...currentView(), sort: nextOrder(currentView().sort, sort)}));
         this.#more.addEventListener("click", () => this.#more.ariaExpanded = `${this.#more.ariaExpanded !== "true"}`);
         document.addEventListener("keydown", (event) => {
             const typed = event.key === "/" && !event.ctrlKey && !event.metaKey && !event.target.matches("input");
@@ -66,7 +66,7 @@ export class GroupsView {
         if (view.topic + view.broker + view.idle !== "") {
             this.#more.ariaExpanded = "true";
         }
-        showOrder(this.#section.querySelector("table"), view.sort || "worst");
+        showOrder(this.#section.querySelector("table"), ...Object.values(orderFields(view.sort)));
         const list = listOf(view);
         const stops = [repeat((signal) => this.#refresh(list, signal), backOff(2_000, 15_000)), this.#deleted.open(list)];
         return () => stops.forEach((stop) => stop());
@@ -81,7 +81,7 @@ export class GroupsView {
                 bname: view.broker.trim(),
                 idleMillis: view.idle,
                 ...statusFields(view.status),
-                sort: view.sort || "worst",
+                ...orderFields(view.sort),
                 after: view.after,
                 max: PAGE_GROUPS,
                 consistency: "stale", // good enough for display, and works without a leader

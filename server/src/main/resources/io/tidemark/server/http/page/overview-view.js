@@ -8,10 +8,8 @@ import {eventCells, operationsShown, withFailovers} from "./events.js";
 import {fillFigures} from "./figures.js";
 import {fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
-import {joinTakeovers} from "./takeovers.js";
 import {memberRole} from "./cluster-view.js";
-import {NO_BROKER, othersOf, protectedCount, stateOf, verdictCell, worstFirst} from "./protection.js";
-import {periodOf, stakeCells, stakeFigures} from "./stake.js";
+import {brokerCell, noReport, repeatsCell, stateCell} from "./protection.js";
 
 const PANEL_ROWS = 5;
 
@@ -21,13 +19,7 @@ const CHANGES_MAX = 1_000;
 export class OverviewView {
 
     #section = document.getElementById("overview");
-    #claims;
-    #known = {cluster: {members: []}, verdicts: {why: "Loading …"}, groups: {why: "Loading …"}};
-
-    /** @param claims the ClaimsView, which knows the default broker's name */
-    constructor(claims) {
-        this.#claims = claims;
-    }
+    #known = {cluster: {members: []}, report: noReport("Loading …"), groups: {why: "Loading …"}};
 
     /** Starts polling, and returns a function that stops it. */
     open() {
@@ -35,16 +27,15 @@ export class OverviewView {
         return repeat((signal) => this.#refreshChanges(signal), backOff(5_000, 60_000));
     }
 
-    /** @param news any of {cluster, verdicts, groups}: the response of /api/v1/cluster, and the results of BrokersView and GroupWatch */
+    /** @param news any of {cluster, report, groups}: the responses of /api/v1/cluster and /api/v1/report, and a result of GroupWatch */
     show(news) {
-        const {cluster, verdicts, groups} = Object.assign(this.#known, news);
+        const {cluster, report, groups} = Object.assign(this.#known, news);
         if (this.#section.hidden) {
             return;
         }
-        const brokers = worstFirst(verdicts.brokers ?? []);
         fillFigures(this.#section.querySelector(".figures"), [
-            {label: "Brokers protected", href: hrefOf({view: "brokers"}), ...protectionFigure(brokers, verdicts)},
-            {...stakeFigures(brokers)[0], href: hrefOf({view: "report"})},
+            {label: "Brokers protected", href: hrefOf({view: "brokers"}), ...protectionFigure(report)},
+            {label: "Repeats in a failover without Tidemark", href: hrefOf({view: "report"}), ...stakeFigure(report)},
             {label: "Groups that need attention", href: hrefOf({view: "groups"}), ...groupsFigure(groups)},
             {label: "Nodes responding", href: hrefOf({view: "cluster"}), ...nodesFigure(cluster)},
         ]);
@@ -54,11 +45,8 @@ export class OverviewView {
             lagText(group),
             {lags: group.series.lags},
         ]), groups.why ?? "No group has committed an offset yet.");
-        fillPanel("overview-brokers", brokers.slice(0, PANEL_ROWS).map((broker) => [
-            {text: broker.broker, href: hrefOf({view: "brokers", broker: broker.broker})},
-            verdictCell(broker),
-            {text: stakeCells(broker)[0].text, note: broker.stake ? `mean, ${periodOf(broker)}` : periodOf(broker)},
-        ]), verdicts.why ?? NO_BROKER);
+        fillPanel("overview-brokers", report.brokers.slice(0, PANEL_ROWS).map((broker) =>
+            [brokerCell(broker), stateCell(broker), repeatsCell(broker.restarted).text]), report.conclusion);
         fillPanel("overview-nodes", cluster.members.map((member) =>
             [member.name, memberRole(member), member.reachable ? number(member.behind) : "–"]), "The members are not known.");
     }
@@ -73,7 +61,7 @@ export class OverviewView {
             }
             return;
         }
-        const {operations} = operationsShown({...history, events: joinTakeovers(history.events, await this.#claims.loadedDefaultName())}, "", "");
+        const {operations} = operationsShown(history, "", "");
         fillPanel("overview-changes", operations.slice(0, PANEL_ROWS).map((operation) =>
             [changeCell(operation, history.timeMillis), `${since(operation.timeMillis, history.timeMillis)} ago`]),
         "No failover, reset or other change is recorded.");
@@ -89,8 +77,8 @@ function fillPanel(id, rows, nothing) {
 function changeCell(operation, nowMillis) {
     const [{text, note}] = eventCells(operation, nowMillis);
     const {groups} = operation;
-    if (operation.note !== undefined) {
-        return {text, href: hrefOf({view: "brokers", broker: operation.note.broker})};
+    if (operation.row !== undefined) {
+        return {text, href: hrefOf({view: "brokers", broker: operation.row.broker})};
     }
     return {
         text: groups.length === 0 ? text : `${text}: ${operation.partial && groups.length > 1 ? `at least ${count(groups.length, "group")}` : someOf(groups)}`,
@@ -99,16 +87,27 @@ function changeCell(operation, nowMillis) {
     };
 }
 
-function protectionFigure(brokers, {why}) {
+function protectionFigure({brokers, fixes, why}) {
     if (brokers.length === 0) {
         return {value: "–", note: why === undefined ? "No broker reports." : "Not checked."};
     }
-    const ready = brokers.filter(({observing, wouldBeProtected}) => observing && wouldBeProtected).length;
-    const common = {unit: `of ${number(brokers.length)}`, sign: stateOf(brokers[0]).sign};
-    // In a pilot no broker is protected, by choice.
-    return protectedCount(brokers) === 0 && ready > 0
-        ? {...common, label: "Brokers ready for full mode", value: number(ready), note: othersOf(brokers)}
-        : {...common, value: number(protectedCount(brokers)), note: othersOf(brokers) || "Each would resume from Tidemark's offsets."};
+    const [safe, observing] = ["PROTECTED", "OBSERVING"].map((wanted) => brokers.filter(({state}) => state === wanted).length);
+    return {
+        // In a pilot no broker is protected, by choice.
+        ...(safe === 0 && observing > 0 ? {label: "Brokers observing", value: number(observing)} : {value: number(safe)}),
+        unit: `of ${number(brokers.length)}`,
+        sign: stateCell(brokers[0]).sign,
+        note: `${fixes.length === 0 ? "Nothing" : count(fixes.length, "thing")} to fix.`,
+    };
+}
+
+function stakeFigure({brokers, mostAtStake}) {
+    const {restarted, running} = brokers.find(({broker}) => broker === mostAtStake) ?? {};
+    return restarted === undefined ? {value: "–", note: "No figure is reported."} : {
+        value: number(restarted.meanWithout),
+        unit: "messages",
+        note: `On ${mostAtStake}, if all consumers restart${running === null ? "" : `; ${number(running.meanWithout)} if they keep running`}.`,
+    };
 }
 
 function groupsFigure({listing}) {

@@ -4,34 +4,32 @@ import {ActivityView} from "./activity-view.js";
 import {ask} from "./ask.js";
 import {BrokersView} from "./brokers-view.js";
 import {ChangesView} from "./changes-view.js";
-import {ClaimsView} from "./claims-view.js";
 import {ClusterView} from "./cluster-view.js";
 import {currentView, hrefOf, VIEWS} from "./address.js";
-import {fillLinks} from "./rows.js";
+import {fillLinks, setText} from "./rows.js";
 import {GroupView} from "./group-view.js";
 import {GroupsView} from "./groups-view.js";
 import {GroupWatch} from "./group-watch.js";
 import {OverviewView} from "./overview-view.js";
 import {repeat} from "./repeat.js";
 import {ReportView} from "./report-view.js";
+import {watchReport} from "./report-watch.js";
 
 const CLUSTER_MILLIS = 1_000;
-const BROKERS_MILLIS = 2_000;
 
 const clusterView = new ClusterView();
 const activityView = new ActivityView();
 const brokersView = new BrokersView();
-const claimsView = new ClaimsView();
-const changesView = new ChangesView(claimsView);
-const overviewView = new OverviewView(claimsView);
-const reportView = new ReportView(claimsView);
-const groupView = new GroupView(claimsView);
+const changesView = new ChangesView();
+const overviewView = new OverviewView();
+const reportView = new ReportView();
+const groupView = new GroupView();
 const groupsView = new GroupsView(showAddress, new GroupWatch((groups) => {
     clusterView.showGroups(groups);
     overviewView.show({groups});
 }));
 const views = {overview: overviewView, groups: groupsView, group: groupView, brokers: brokersView, changes: changesView, report: reportView};
-let stopPolling = () => {};
+let stops = [];
 let clusterId = "";
 
 async function lookAtCluster(signal) {
@@ -57,27 +55,29 @@ async function lookAtCluster(signal) {
         return;
     }
     clusterId = known;
-    clusterView.show(cluster, health, claimsView.brokers(), brokersView.verdicts());
+    clusterView.show(cluster, health);
     overviewView.show({cluster});
     activityView.show(cluster.node, activity);
 }
 
-async function refreshVerdicts(signal) {
-    await brokersView.refresh(signal);
-    clusterView.showVerdicts(brokersView.verdicts());
-    overviewView.show({verdicts: brokersView.verdicts()});
-    reportView.showVerdicts(brokersView.verdicts());
+function showReport(report) {
+    clusterView.showReport(report);
+    overviewView.show({report});
+    brokersView.show(report);
+    reportView.show(report);
+    document.querySelectorAll(".left-out").forEach((hint) => setText(hint, report.leftOut));
 }
 
 /** Shows the view that the URL names, and keeps polling its data. */
 function showAddress() {
-    stopPolling();
+    stops.forEach((stop) => stop?.());
     const view = currentView();
     const name = view.view === "groups" && view.group !== "" ? "group" : view.view || "overview";
     document.body.dataset.view = name;
     document.querySelectorAll(".view").forEach((element) => element.hidden = element.id !== name);
     fillLinks(document.getElementById("views"), [...VIEWS].map(([each, text]) => ({text, href: hrefOf({view: each}), current: each === view.view})));
-    stopPolling = views[name]?.open(view) ?? (() => {});
+    // The report has a loop of its own, because it waits for a leader and must not delay the health summary.
+    stops = [views[name]?.open(view), watchReport(name === "brokers" || name === "report", showReport)];
 }
 
 addEventListener("hashchange", () => {
@@ -89,7 +89,4 @@ addEventListener("hashchange", () => {
     }
 });
 showAddress();
-// In loops of their own, because these requests wait for a leader and must not delay the health summary.
-repeat((signal) => claimsView.refresh(signal), () => BROKERS_MILLIS);
-repeat(refreshVerdicts, () => BROKERS_MILLIS);
 repeat(lookAtCluster, () => CLUSTER_MILLIS);

@@ -21,3 +21,15 @@ export function showOrder(table, name, reversed = false) {
         heading.ariaSort = heading.dataset.sort === name ? direction : null;
     }
 }
+
+// In a table that the node sorts, the URL has the order: "" for worst first, or a name, after "-" if it is reversed.
+
+/** Returns the order after a click on a heading. */
+export function nextOrder(current, clicked) {
+    return (current || "worst") === clicked ? `-${clicked}` : clicked === "worst" ? "" : clicked;
+}
+
+/** Returns an order's query parameters, which are also the last arguments of showOrder. */
+export function orderFields(order) {
+    return {sort: order.replace("-", "") || "worst", reverse: order.startsWith("-")};
+}

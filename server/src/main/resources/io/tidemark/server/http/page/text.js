@@ -27,7 +27,7 @@ export function shell([first, ...parts], ...values) {
 }
 
 function quoted(word) {
-    if (/^[\w%.:@/+-]+$/.test(word)) {
+    if (/^[\w%.:@/+=-]+$/.test(word)) {
         return word;
     }
     // Invisible characters become $'\xNN', so that the command shows exactly what is copied.

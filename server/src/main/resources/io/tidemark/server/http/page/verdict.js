@@ -8,64 +8,55 @@
 
 import {hasCause, hasDeadLetters, isCut} from "./lag.js";
 import {hrefOf} from "./address.js";
+import {noReport, URGENCIES} from "./protection.js";
 import {count, number} from "./words.js";
 
 /** As in conf/monitoring/alerts.yml. */
 const ENTRIES_BEHIND_MAX = 10_000;
-const NOTICE_AGE_MAX_MILLIS = 3_600_000;
+
+/** A group that has been stopped for this long counts as abandoned. */
+const ABANDONED_MILLIS = 3_600_000;
 
 /**
  * @param cluster what /api/v1/cluster returned
  * @param health what /health/ready returned
- * @param brokers the brokers in the response of /api/v1/brokers
- * @param verdicts the result of BrokersView.verdicts
+ * @param report what /api/v1/report returned
  * @param groups the latest result of GroupWatch
  * @returns {{level: string, headline: string, summary: string, findings: {what: string, advice: string}[], links, brokerLinks}},
  *     with links to the groups and brokers that need attention
  */
-export function judge(cluster, health, brokers = [], verdicts = {brokers: []}, groups = {why: "The groups are loading."}) {
-    const links = groups.listing === undefined ? [] : groupLinks(groups.listing);
-    const brokerLinks = protectionLinks(verdicts.brokers ?? []);
-    const verdict = {...judgeCluster(cluster, health, brokers), links, brokerLinks};
-    const inPilot = (verdicts.brokers ?? []).filter(({observing}) => observing).length;
-    if (inPilot > 0) {
-        verdict.summary += ` ${count(inPilot, "broker")} ${inPilot === 1 ? "is" : "are"} in a pilot, and not protected yet.`;
-    }
-    if (verdict.level !== "well") {
+export function judge(cluster, health, report = noReport("The brokers are loading."), groups = {why: "The groups are loading."}) {
+    const links = groups.listing === undefined ? [] : groupLinks(withoutAbandoned(groups.listing));
+    const urgent = report.fixes.filter(({urgency}) => urgency !== "ADVICE");
+    const brokerLinks = urgent.slice(0, 1).map(({urgency}) =>
+        ({text: `${count(urgent.length, "thing")} to fix`, sign: URGENCIES[urgency], href: hrefOf({view: "brokers"})}));
+    const verdict = {...judgeCluster(cluster, health), links, brokerLinks};
+    if (verdict.level === "failure" || (verdict.level === "warning" && report.headline === "")) {
         return verdict;
     }
-    const affected = [...(brokerLinks.length > 0 ? ["brokers"] : []), ...(links.length > 0 ? ["groups"] : [])];
-    if (affected.length > 0) {
-        return {...verdict, level: "warning", headline: `The nodes are healthy, but ${affected.join(" and ")} need attention`};
+    const lead = report.headline || "The nodes are healthy";
+    const affected = [...(verdict.level === "warning" ? ["nodes"] : []), ...(links.length > 0 ? ["groups"] : [])];
+    if (affected.length > 0 || urgent.length > 0) {
+        return {...verdict, level: "warning", headline: affected.length === 0 ? lead : `${lead}; ${affected.join(" and ")} need attention`};
     }
-    if (groups.listing === undefined || verdicts.brokers === undefined) {
-        const [what, {why}] = groups.listing === undefined ? ["groups", groups] : ["brokers", verdicts];
-        const headline = `The nodes are healthy; the ${what} are not checked`;
-        return {...verdict, level: "unknown", headline, summary: `${verdict.summary} ${why}`};
-    }
-    return verdict;
+    const [what, why] = groups.listing === undefined ? ["groups", groups.why] : ["brokers", report.why];
+    return why === undefined
+        ? {...verdict, headline: report.headline || verdict.headline}
+        : {...verdict, level: "unknown", headline: `${lead}; the ${what} are not checked`, summary: `${verdict.summary} ${why}`};
 }
 
-/** Leaves out the brokers of a pilot, which are unprotected by choice. */
-function protectionLinks(brokers) {
-    const listed = (wanted, sign, words) => {
-        const some = brokers.filter(({verdict, kind, observing}) => (kind === "not-covered" ? kind : verdict) === wanted && !observing);
-        const name = some.length === 1 ? some[0].broker : "";
-        const text = `${name || `${number(some.length)} brokers`}${words}`;
-        return some.length === 0 ? [] : [{text, sign, href: hrefOf({view: "brokers", broker: name})}];
-    };
-    return [
-        ...listed("UNPROTECTED", "failure", " unprotected"),
-        ...listed("UNKNOWN", "unknown", ": protection unknown"),
-        ...listed("not-covered", "warning", " not covered"),
-    ];
+/** Leaves out the groups that would keep the summary amber for good. The list of groups still has them. */
+function withoutAbandoned(listing) {
+    const isAbandoned = ({status, movedMillis}) => status === "STOPPED" && listing.timeMillis - movedMillis >= ABANDONED_MILLIS;
+    const groups = listing.groups.filter((group) => !isAbandoned(group));
+    const stopped = listing.statuses.STOPPED - (listing.groups.length - groups.length);
+    return {...listing, groups, cut: isCut(listing), statuses: {...listing.statuses, STOPPED: stopped}};
 }
 
 /** The node counts statuses. It sorts groups that lose messages before all healthy groups, so the page counts those. */
-function groupLinks({groups, statuses, unknown, next}) {
+function groupLinks({groups, statuses, unknown, cut}) {
     const counted = (status, sign, some) =>
         some > 0 ? [{text: `${number(some)} ${status}`, sign, href: hrefOf({status})}] : [];
-    const cut = isCut({groups, next});
     const listed = (what, some) => some.length === 0 ? [] : [{
         text: `${cut ? "≥ " : ""}${number(some.length)} ${what}`,
         sign: "warning",
@@ -83,11 +74,11 @@ function groupLinks({groups, statuses, unknown, next}) {
     ];
 }
 
-function judgeCluster(cluster, health, brokers) {
+function judgeCluster(cluster, health) {
     if (cluster.members.length === 0) {
         return starting(cluster, health);
     }
-    const findings = [...cluster.members.flatMap(findingsOf), ...brokerFindings(brokers)];
+    const findings = cluster.members.flatMap(findingsOf);
     if (!health.ready) {
         return notReady(cluster, health, findings);
     }
@@ -153,38 +144,11 @@ function findingsOf(member) {
                 + `If its disk is lost: tidemark member replace ${member.name}`,
         }];
     }
-    const findings = member.trouble.map((trouble) => ({what: `${member.name}: ${trouble}`, advice: ""}));
+    const findings = member.trouble.map((trouble) => ({what: `${member.name} has a warning`, advice: trouble}));
     if (member.behind > ENTRIES_BEHIND_MAX) {
         findings.push({
             what: `${member.name} is ${number(member.behind)} log entries behind`,
             advice: "A member catches up after a restart. If the lag keeps growing, its disk or network is too slow.",
-        });
-    }
-    return findings;
-}
-
-function brokerFindings(brokers) {
-    const findings = [];
-    const detached = brokers.filter((broker) => !broker.attached);
-    if (detached.length > 0) {
-        findings.push({
-            what: detached.length === 1 ? `${detached[0].broker} is detached` : `${detached.length} brokers are detached`,
-            advice: "A detached broker is down or cannot write to Tidemark; its broker.log says why. "
-                + "If it is retired: tidemark brokers forget NAME",
-        });
-    }
-    const skipping = brokers.filter((broker) => broker.skipped > 0);
-    if (skipping.length > 0) {
-        findings.push({
-            what: `Tidemark rejects positions of ${skipping.length === 1 ? skipping[0].broker : `${skipping.length} brokers`}`,
-            advice: "Only the broker stores those positions. Its broker.log names them and gives the reason.",
-        });
-    }
-    const noted = brokers.filter((broker) => broker.notice !== undefined && broker.noticeAgeMillis < NOTICE_AGE_MAX_MILLIS);
-    if (noted.length > 0) {
-        findings.push({
-            what: noted.length === 1 ? `${noted[0].broker} reports ${noted[0].noticeKind}` : `${noted.length} brokers have sent a notice`,
-            advice: "The Brokers view shows the notice, with its cause and remedy.",
         });
     }
     return findings;

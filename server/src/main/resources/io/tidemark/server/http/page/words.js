@@ -65,11 +65,6 @@ export function period(millis) {
     return count(Math.round(millis / length), unit);
 }
 
-/** Formats a number that is negative or NaN if it is unknown. */
-export function figure(value) {
-    return value >= 0 ? number(value) : "–";
-}
-
 /** Turns a token such as "acting-master" into "Acting master". */
 export function label(token) {
     return token === "" ? "–" : token[0].toUpperCase() + token.slice(1).replaceAll("-", " ");

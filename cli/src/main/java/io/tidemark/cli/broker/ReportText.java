@@ -1,0 +1,146 @@
+package io.tidemark.cli.broker;
+
+import io.tidemark.cli.output.FreeText;
+import io.tidemark.cli.output.OutputOption;
+import io.tidemark.cli.output.RowPrinter;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.BrokerStatus;
+import io.tidemark.core.report.BrokerSummary;
+import io.tidemark.core.report.Fix;
+import io.tidemark.core.report.Repeats;
+import io.tidemark.core.report.SiteReport;
+import io.tidemark.core.report.Words;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the parts of a node's report for people. */
+record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
+    private static final int FAILOVERS_SHOWN = 10;
+
+    /** Prints the state, figures, fixes and members of one broker, or of all for null. */
+    void printChecks(@Nullable String name) throws IOException {
+        String gap = "";
+        for (BrokerSummary broker : report.brokers()) {
+            if (name == null || broker.broker().equals(name)) {
+                terminal.out()
+                        .println(gap + new FreeText(broker.broker()) + ": "
+                                + terminal.coloured(broker.state().word())
+                                + (broker.caveat().isEmpty() ? "" : ", " + broker.caveat()));
+                broker.sentences().forEach(sentence -> terminal.paragraph(2, sentence));
+                report.fixes().stream()
+                        .filter(fix -> fix.broker().equals(broker.broker()))
+                        .forEach(fix -> print("To fix", fix));
+                printMembers(broker);
+                gap = System.lineSeparator();
+            }
+        }
+    }
+
+    private void printMembers(BrokerSummary broker) throws IOException {
+        if (broker.members().isEmpty()) {
+            return;
+        }
+        terminal.out().println();
+        try (RowPrinter rows = output.rows(
+                terminal,
+                List.of("role", "address", "state", "mode", "pluginVersion", "rocketMqVersion", "behindMillis"))) {
+            for (BrokerSummary.Member member : broker.members()) {
+                rows.row(
+                        member.role(),
+                        member.address(),
+                        member.state().word(),
+                        member.mode(),
+                        member.pluginVersion(),
+                        member.rocketMqVersion(),
+                        member.behindMillis() < 0 ? null : (Long) member.behindMillis());
+            }
+        }
+    }
+
+    /** Prints each broker's state and master, and all fixes. */
+    void printList(List<BrokerStatus> claims) throws IOException {
+        Map<String, BrokerStatus> byName =
+                claims.stream().collect(Collectors.toMap(BrokerStatus::name, claim -> claim));
+        try (RowPrinter rows = output.rows(terminal, List.of("broker", "state", "master", "lastWriteAgeMillis"))) {
+            for (BrokerSummary broker : report.brokers()) {
+                BrokerStatus claim = byName.get(broker.broker());
+                rows.row(
+                        broker.broker(),
+                        broker.state().word(),
+                        claim == null ? null : claim.owner(),
+                        claim == null ? null : (Long) claim.lastWriteAge().toMillis());
+            }
+        }
+        printFixes();
+    }
+
+    void printGain() throws IOException {
+        terminal.paragraph(0, "Messages that one failover would repeat on average, without and with Tidemark:");
+        try (RowPrinter rows = output.rows(
+                terminal,
+                List.of("broker", "state", "ifConsumers", "without", "with", "peak", "peakTime", "periodMillis"))) {
+            for (BrokerSummary broker : report.brokers()) {
+                if (broker.running() != null) {
+                    print(rows, broker, "keep running", broker.running());
+                }
+                if (broker.restarted() != null) {
+                    print(rows, broker, "restart", broker.restarted());
+                } else {
+                    rows.row(broker.broker(), broker.state().word(), null, null, null, null, null, null);
+                }
+            }
+        }
+        terminal.paragraph(2, report.method());
+        if (!report.topGroups().isEmpty()) {
+            heading("Groups that repeat most without Tidemark, if they restart");
+            try (RowPrinter rows = output.rows(terminal, List.of("group", "broker", "mean", "peak"))) {
+                for (SiteReport.Group group : report.topGroups()) {
+                    rows.row(group.group(), group.broker(), group.mean(), group.peak());
+                }
+            }
+        }
+        printFixes();
+        heading("Failovers and restarts");
+        report.failovers().rows().stream()
+                .limit(FAILOVERS_SHOWN)
+                .forEach(row -> terminal.paragraph(2, Words.time(row.timeMillis()) + " " + row.inWords()));
+        report.failovers().note().lines().forEach(note -> terminal.paragraph(2, note));
+        terminal.out().println();
+        terminal.paragraph(0, report.conclusion());
+    }
+
+    private static void print(RowPrinter rows, BrokerSummary broker, String consumers, Repeats repeats)
+            throws IOException {
+        rows.row(
+                broker.broker(),
+                broker.state().word(),
+                consumers,
+                repeats.meanWithout(),
+                repeats.meanWith(),
+                repeats.peakWithout(),
+                repeats.peakMillis() == 0 || repeats.peakWithout() == 0 ? null : Words.time(repeats.peakMillis()),
+                broker.periodMillis());
+    }
+
+    private void print(String label, Fix fix) {
+        terminal.paragraph(2, label + ": " + fix.problem());
+        if (!fix.remedy().isEmpty()) {
+            terminal.paragraph(4, "Remedy: " + fix.remedy());
+        }
+    }
+
+    private void printFixes() {
+        if (!report.fixes().isEmpty()) {
+            heading("To fix, worst first");
+            report.fixes().forEach(fix -> print(fix.broker(), fix));
+        }
+    }
+
+    private void heading(String text) {
+        terminal.out().println();
+        terminal.paragraph(0, text + ":");
+    }
+}

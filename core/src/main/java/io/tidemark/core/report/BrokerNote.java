@@ -1,0 +1,84 @@
+package io.tidemark.core.report;
+
+import io.tidemark.core.protocol.verdict.FailoverNote;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A broker's note, or the reason of its event: {@code kind: sentence (key=value ...)}. This is the only parser of those texts, which
+ * docs/reference/verdict-protocol.md describes.
+ *
+ * @param kind "" if the text names none
+ */
+public record BrokerNote(String kind, String sentence, Map<String, String> facts) {
+    /** A reason may have been cut off within its facts. */
+    private static final Pattern PARTS = Pattern.compile("(?s)(?:([a-z-]+): )?(.*?)(?: \\((\\w+=[^()]*)\\)?)?");
+
+    private static final Pattern FACT = Pattern.compile("(\\w+)=(\\S*)");
+
+    /** Up to 0.5.0, only an observer's sentence has its figure. */
+    private static final Pattern RELEASED_ESTIMATE = Pattern.compile("would have saved ([0-9]{1,15}) repeated");
+
+    public static BrokerNote parse(String text) {
+        Matcher parts = PARTS.matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalStateException("the pattern must match any text: " + text);
+        }
+        Map<String, String> facts = new LinkedHashMap<>();
+        FACT.matcher(Objects.toString(parts.group(3), ""))
+                .results()
+                .forEach(fact -> facts.put(fact.group(1), fact.group(2)));
+        return new BrokerNote(Objects.toString(parts.group(1), ""), parts.group(2), facts);
+    }
+
+    /** Names an event of a group, in lower case. The plug-in's events have no kinds of their own, so their reasons tell them apart. */
+    public static String title(String kind, String reason) {
+        if (kind.equals("REWIND")) {
+            return reason.startsWith("reset lost") ? "reset lost" : "backward move";
+        }
+        return kind.equals("CLAIM") && reason.startsWith("mixed-filters: ") ? "filters" : kind.toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the group that the note is about, or "". */
+    public String group() {
+        return fact("group").matches("[-%|\\w]{1,255}") ? fact("group") : "";
+    }
+
+    /** Returns the facts of a promotion or restart, or of a later count of its gain. */
+    public Optional<FailoverNote> failover() {
+        if (facts.containsKey("event") && facts.containsKey("outcome")) {
+            Matcher released = RELEASED_ESTIMATE.matcher(sentence);
+            long repeats = facts.containsKey("repeats")
+                    ? number("repeats")
+                    : released.find() ? Long.parseLong(released.group(1)) : number("avoided");
+            return Optional.of(new FailoverNote(fact("event"), fact("from"), fact("to"), fact("outcome"), repeats, 0));
+        }
+        return facts.containsKey("master") && facts.containsKey("mode")
+                ? Optional.of(new FailoverNote(
+                        "",
+                        "",
+                        fact("master"),
+                        fact("mode").equals("full") ? "protected" : "observed",
+                        number("repeats"),
+                        number("skips")))
+                : Optional.empty();
+    }
+
+    /** Up to 0.5.0, a plug-in counts each position that it moves, even if no consumer starts there. */
+    boolean isUpperBound() {
+        return number("consumed") > 0;
+    }
+
+    private String fact(String key) {
+        return facts.getOrDefault(key, "");
+    }
+
+    private long number(String key) {
+        return fact(key).matches("[0-9]{1,15}") ? Long.parseLong(fact(key)) : 0;
+    }
+}

@@ -1,0 +1,121 @@
+package io.tidemark.core.report;
+
+import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.Stake;
+import io.tidemark.core.protocol.verdict.Uncovered;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One broker of a {@link SiteReport}.
+ *
+ * @param caveat the words that follow the state, such as "with 2 things to fix"; or ""
+ * @param sentences what a ready broker's state means, and what a failover would repeat
+ * @param periodMillis the time that the repeats cover
+ * @param running the repeats if consumers keep running; null if unknown
+ * @param restarted the repeats if all consumers restart; null if unknown
+ */
+public record BrokerSummary(
+        String broker,
+        BrokerState state,
+        String caveat,
+        List<String> sentences,
+        long periodMillis,
+        @Nullable Repeats running,
+        @Nullable Repeats restarted,
+        List<Member> members) {
+    /**
+     * A master or slave.
+     *
+     * @param role in words, such as "former master (vanished)"
+     * @param behindMillis -1 if unknown
+     */
+    public record Member(
+            String address,
+            String role,
+            BrokerState state,
+            String mode,
+            String pluginVersion,
+            String rocketMqVersion,
+            long behindMillis) {}
+
+    static BrokerSummary of(BrokerFacts facts, int fixes) {
+        BrokerVerdict verdict = facts.check().verdict();
+        BrokerState state = BrokerState.of(facts.check());
+        Stake stake = facts.check().stake();
+        Repeats restarted = stake == null
+                ? null
+                : new Repeats(
+                        stake.meanWithout(),
+                        stake.peakWithout(),
+                        facts.peakMillis(),
+                        stake.meanWith(),
+                        stake.peakWith());
+        List<String> sentences = new ArrayList<>();
+        if (state.isReady()) {
+            sentences.add(
+                    state == BrokerState.PROTECTED
+                            ? verdict.cause()
+                            : "It is not protected yet, but would be with tidemarkMode=full on each member.");
+        }
+        if (stake != null && restarted != null) {
+            sentences.add("In the last " + Words.duration(stake.periodMillis()) + ", a " + verdict.judgedBy()
+                    + " would have repeated, on average:");
+            if (facts.running() != null) {
+                sentences.add("If consumers keep running: " + facts.running().inWords() + ".");
+            }
+            sentences.add("If all consumers restart: " + restarted.inWords() + besideFigure(facts.check()) + ".");
+        } else if (verdict.repeatsWithout() >= 0 && verdict.repeatsWith() >= 0) {
+            sentences.add("If all consumers restart, a " + verdict.judgedBy() + " now would repeat about "
+                    + Words.count(verdict.repeatsWithout(), "message") + " without Tidemark, and "
+                    + Words.number(verdict.repeatsWith()) + " with it" + besideFigure(facts.check()) + ".");
+        }
+        return new BrokerSummary(
+                verdict.broker(),
+                state,
+                fixes == 0 || !state.isReady() ? "" : "with " + Words.count(fixes, "thing") + " to fix",
+                sentences,
+                stake == null ? 0 : stake.periodMillis(),
+                facts.running(),
+                restarted,
+                verdict.members().stream()
+                        .map(member -> member(member, verdict))
+                        .toList());
+    }
+
+    /** Returns the words that follow the repeats, so that they do not read as the whole. */
+    private static String besideFigure(BrokerCheck check) {
+        List<Uncovered> others = new ArrayList<>(check.uncovered());
+        others.removeIf(Uncovered::concernsSettings);
+        Optional<Uncovered> late = others.stream()
+                .filter(each -> each.kind().equals(Uncovered.LATE_COMMITS))
+                .findFirst();
+        late.ifPresent(others::remove);
+        return late.map(each -> ", plus "
+                                + (each.repeats() > 0 ? "up to " + Words.number(each.repeats()) : "the messages")
+                                + " that pull consumers have not committed")
+                        .orElse("")
+                + (others.isEmpty() ? "" : ", not counting the things to fix");
+    }
+
+    /** After a failover, the previous master's last report still names it as the master. */
+    private static Member member(BrokerVerdict.Member member, BrokerVerdict broker) {
+        boolean hasMaster = broker.members().stream()
+                .anyMatch(each -> each.role().endsWith("master") && each.state().equals("reporting"));
+        String role = member.state().equals("reporting")
+                ? member.role()
+                : (hasMaster && member.role().endsWith("master") ? "former master" : member.role()) + " ("
+                        + member.state() + ")";
+        return new Member(
+                member.address(),
+                role,
+                BrokerState.of(member),
+                member.mode(),
+                member.pluginVersion(),
+                member.rocketMqVersion(),
+                member.behindMillis());
+    }
+}

@@ -1,0 +1,91 @@
+package io.tidemark.core.report;
+
+import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.Uncovered;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * One thing to fix on a broker: the cause of its state, a notice, or an exception to its verdict.
+ *
+ * @param kind a short, stable name
+ */
+public record Fix(String broker, Urgency urgency, String kind, String problem, String remedy) {
+    /** As in the alert TidemarkBrokerNotice. */
+    private static final long NOTICE_URGENT_MILLIS = 3_600_000;
+
+    private static final long NOTICE_SHOWN_MILLIS = 24 * 3_600_000;
+
+    /** Worst first. */
+    public enum Urgency {
+        FAILURE,
+        WARNING,
+        /** No cause for an alarm. */
+        ADVICE
+    }
+
+    static List<Fix> of(BrokerFacts facts) {
+        BrokerVerdict verdict = facts.check().verdict();
+        String broker = verdict.broker();
+        BrokerState state = BrokerState.of(facts.check());
+        List<Fix> fixes = new ArrayList<>();
+        Urgency urgency = state == BrokerState.UNPROTECTED && !verdict.observing()
+                ? Urgency.FAILURE
+                : state == BrokerState.NOT_COVERED && verdict.observing() ? Urgency.ADVICE : Urgency.WARNING;
+        if (!state.isReady()) {
+            fixes.add(new Fix(broker, urgency, verdict.kind(), verdict.cause(), verdict.remedy()));
+        }
+        verdict.members().stream()
+                .filter(member ->
+                        !BrokerState.of(member).isReady() && !verdict.cause().startsWith(member.cause()))
+                .forEach(member -> fixes.add(new Fix(broker, urgency, member.kind(), member.cause(), member.remedy())));
+
+        BrokerListBody.Broker claim = facts.claim();
+        if (!verdict.skippedGroups().isEmpty() || (claim != null && claim.skipped() > 0)) {
+            fixes.add(new Fix(
+                    broker,
+                    Urgency.WARNING,
+                    "not-storable",
+                    "Tidemark cannot store or protect some positions"
+                            + (verdict.skippedGroups().isEmpty()
+                                    ? "."
+                                    : " of " + Words.some(verdict.skippedGroups()) + "."),
+                    "Correct what the broker's broker.log gives as the reason."));
+        }
+        if (claim != null
+                && claim.notice() != null
+                && claim.noticeAgeMillis() != null
+                && claim.noticeAgeMillis() <= NOTICE_SHOWN_MILLIS) {
+            fixes.add(ofNotice(broker, String.valueOf(claim.noticeKind()), claim.notice(), claim.noticeAgeMillis()));
+        }
+        facts.check().uncovered().stream()
+                .sorted(Comparator.comparing(each -> !each.concernsSettings()))
+                .forEach(
+                        each -> fixes.add(new Fix(broker, Urgency.ADVICE, each.kind(), describe(each), each.remedy())));
+        return fixes;
+    }
+
+    /** A notice has its cause in the first sentence. The rest has its remedy, and its facts. */
+    private static Fix ofNotice(String broker, String kind, String text, long ageMillis) {
+        String[] parts = text.split("\\. ", 2);
+        return new Fix(
+                broker,
+                ageMillis < NOTICE_URGENT_MILLIS ? Urgency.WARNING : Urgency.ADVICE,
+                kind,
+                Words.duration(ageMillis) + " ago (" + kind + "): " + Words.sentence(parts[0]),
+                parts.length == 1 ? "" : Words.sentence(parts[1]));
+    }
+
+    /** Returns an exception's description with its groups, or else its members. */
+    public static String describe(Uncovered uncovered) {
+        if (uncovered.groupCount() == 0) {
+            return uncovered.description()
+                    + (uncovered.members().isEmpty() ? "" : " On " + String.join(", ", uncovered.members()) + ".");
+        }
+        return uncovered.description() + " " + Words.count(uncovered.groupCount(), "group")
+                + (uncovered.groups().isEmpty() ? "" : ": " + Words.some(uncovered.groups(), uncovered.groupCount()))
+                + ".";
+    }
+}

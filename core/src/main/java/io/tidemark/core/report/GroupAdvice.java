@@ -1,0 +1,319 @@
+package io.tidemark.core.report;
+
+import io.tidemark.core.protocol.lag.GroupLagBody;
+import io.tidemark.core.protocol.lag.GroupLagBody.Position;
+import io.tidemark.core.protocol.lag.GroupLagSummary;
+import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.protocol.lag.LagCause;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Explains why a group's messages wait, and gives the next steps. No command changes anything without {@code --execute}. */
+public final class GroupAdvice {
+    private final GroupLagSummary summary;
+    private final String defaultBroker;
+    private final List<Step> steps = new ArrayList<>();
+
+    /**
+     * A sentence, and the command that it introduces.
+     *
+     * @param command the unquoted words, beginning with "tidemark" or "mqadmin"; empty if there is none
+     */
+    public record Step(String text, List<String> command) {}
+
+    private record Finding(String cause, String topic) {}
+
+    private GroupAdvice(GroupLagSummary summary, String defaultBroker) {
+        this.summary = summary;
+        this.defaultBroker = defaultBroker;
+    }
+
+    /**
+     * Returns the steps for a group; none if it needs no attention.
+     *
+     * @param pages all of the group's description, or its worst positions
+     * @param defaultBroker the default broker's name, or "" if it is not known
+     */
+    public static List<Step> of(List<GroupLagBody> pages, String defaultBroker) {
+        List<Position> queues = pages.stream()
+                .flatMap(page -> Stream.concat(page.positions().stream(), page.queuesWithoutOffset().stream()))
+                .toList();
+        GroupAdvice advice = new GroupAdvice(pages.get(0).summary(), defaultBroker);
+        advice.explainSilence(queues);
+        advice.explainCauses(queues);
+        advice.explainStatus(queues);
+        advice.explainLosses();
+        return advice.steps;
+    }
+
+    private void explainSilence(List<Position> queues) {
+        if (summary.unknownMillis() != null) {
+            String broker = queues.stream()
+                    .filter(queue -> queue.unknownMillis() != null)
+                    .map(this::broker)
+                    .findFirst()
+                    .orElse("");
+            add(
+                    (broker.isEmpty() ? "One of its brokers" : "Broker " + broker) + " has not reported for "
+                            + Words.duration(summary.unknownMillis()) + ". For the cause:",
+                    "tidemark",
+                    "brokers",
+                    "check");
+            if (!broker.isEmpty()) {
+                add(
+                        "If that broker is gone for good, plan removing its positions:",
+                        "tidemark",
+                        "brokers",
+                        "forget",
+                        broker,
+                        "--delete-positions");
+            }
+        }
+    }
+
+    /** Returns "" if no cause is known. Older nodes and plug-ins name none, but two follow from the position. */
+    private static String cause(Position queue) {
+        if (queue.cause() != null || queue.status() != GroupStatus.STALLED || queue.unknownMillis() != null) {
+            return Objects.toString(queue.cause(), "");
+        }
+        return queue.held() ? LagCause.RESET_WAITING.token() : queue.offset() < 0 ? LagCause.NEVER_READ.token() : "";
+    }
+
+    private void explainCauses(List<Position> queues) {
+        Map<Finding, List<Position>> findings = queues.stream()
+                .filter(queue -> !cause(queue).isEmpty())
+                .collect(Collectors.groupingBy(
+                        queue -> new Finding(cause(queue), queue.topic()), LinkedHashMap::new, Collectors.toList()));
+        if (summary.causes() != null) {
+            summary.causes()
+                    .forEach((cause, topics) ->
+                            topics.forEach(topic -> findings.putIfAbsent(new Finding(cause, topic), List.of())));
+        }
+        findings.forEach((finding, its) -> {
+            LagCause cause = LagCause.ofToken(finding.cause());
+            if (cause == null) {
+                add("The broker reports " + finding.cause() + " for " + finding.topic() + ".");
+            } else {
+                explain(cause, finding.topic(), its);
+            }
+        });
+    }
+
+    /** @param queues empty if they are on another page */
+    private void explain(LagCause cause, String topic, List<Position> queues) {
+        Optional<Position> first = queues.stream().findFirst();
+        String named = first.map(GroupAdvice::name).orElse(topic)
+                + (queues.size() > 1 ? " and " + (queues.size() - 1) + " more" : "");
+        String consumer = "the consumer" + first.map(GroupAdvice::consumer).orElse("");
+        String brokers = queues.isEmpty()
+                ? "a broker"
+                : Words.some(queues.stream()
+                        .map(this::broker)
+                        .map(name -> name.isEmpty() ? "the default broker" : name)
+                        .distinct()
+                        .toList());
+        switch (cause) {
+            case MIXED_SUBSCRIPTIONS ->
+                add("Only some of the group's consumers subscribe to " + topic
+                        + " without broadcasting, but RocketMQ divides its queues among all. Messages wait in " + named
+                        + ". Give all consumers the same subscriptions, or use one group per topic.");
+            case DUPLICATE_CLIENT_IDS ->
+                add(
+                        "Some of the group's consumers have the same client id, so they take the same queues. Messages wait in "
+                                + named + ". Give each consumer its own instanceName.");
+            case NEVER_READ ->
+                add("No consumer has committed an offset in " + named
+                        + ". Check the consumers' allocation strategy, and look for a blocked listener.");
+            case RESET_WAITING ->
+                add("A reset is waiting in " + named + ": " + consumer + " has not continued from "
+                        + first.map(queue -> "offset " + queue.offset()).orElse("it")
+                        + ". If this lasts 30 s, restart that consumer. Another reset could drop a healthy message.");
+            case STALE_LOCK ->
+                add(
+                        "The lock of " + named + " belongs to " + consumer
+                                + ", which is not connected. Its successor gets the lock within 80 s. Do not skip: the waiting message is not at fault.");
+            case UNSUBSCRIBED ->
+                addDeletion(
+                        "The group no longer subscribes to " + topic
+                                + ". If that is intended, plan removing its positions:",
+                        topic);
+            case REMOVED_QUEUE ->
+                add("The group has "
+                        + (queues.isEmpty()
+                                ? "unread messages"
+                                : Words.count(
+                                        queues.stream()
+                                                .mapToLong(queue -> orZero(queue.stranded()))
+                                                .sum(),
+                                        "unread message"))
+                        + " in removed queues (" + named
+                        + "), which lag does not count. Raise the topic's readQueueNums until they are consumed.");
+            case MIXED_FILTERS ->
+                add(
+                        "The group drops messages of " + topic + ", because its consumers have different filters"
+                                + first.map(Position::filters)
+                                        .map(filters -> ": '" + String.join("' and '", filters) + "'")
+                                        .orElse("")
+                                + ". Give all the same filter, or use one group per filter. Then reset the group to read those messages.");
+            case GROUP_MISSING ->
+                add("The group does not exist on " + brokers
+                        + ", where autoCreateSubscriptionGroup is false. Messages wait in " + named
+                        + ". Create the group there with 'mqadmin updateSubGroup'.");
+            case PAUSED ->
+                add(
+                        "The group is paused on " + brokers + " by consumeEnable=false, so messages wait in " + named
+                                + ". To resume it, use 'mqadmin updateSubGroup' with '-s true' and the group's other settings.");
+            case READ_FORBIDDEN ->
+                add(
+                        "The group may not read " + topic + " on " + brokers
+                                + ". Check the topic's perm, the broker's brokerPermission, and whether the topic is forbidden for the group.");
+            case BROADCASTING ->
+                addDeletion(
+                        "The group's consumers now broadcast, and keep their offsets themselves. The lag in " + topic
+                                + " is that of old offsets. To plan removing them:",
+                        topic);
+            case RESET_LOST ->
+                add(
+                        "A reset was lost in " + named
+                                + ": the consumer ignored it, and continued from its own offset. Stop the group's consumers, and reset it again. For the offsets:",
+                        "tidemark",
+                        "offsets",
+                        "history",
+                        "--group",
+                        summary.group());
+        }
+    }
+
+    /** A queue with a known cause is not stuck on a message, so a skip would only drop a healthy one. */
+    private void explainStatus(List<Position> queues) {
+        Position worst = queues.stream()
+                .filter(queue -> queue.status() == summary.status()
+                        && queue.unknownMillis() == null
+                        && cause(queue).isEmpty())
+                .min(Comparator.comparing(queue -> queue.skipRepeats() == null))
+                .orElse(null);
+        if (worst != null && worst.status() == GroupStatus.STOPPED) {
+            addDeletion(
+                    "Start the consumers of " + worst.topic()
+                            + ". If the group no longer reads it, plan removing its positions:",
+                    worst.topic());
+        } else if (worst != null && worst.status() == GroupStatus.STALLED) {
+            explainStall(worst, Math.max(worst.offset(), orZero(worst.queueStart())));
+        }
+    }
+
+    private void explainStall(Position queue, long waiting) {
+        String queueId = Integer.toString(queue.queueId());
+        add(
+                "The group waits at offset " + waiting + " of " + name(queue) + ". "
+                        + (consumer(queue).isEmpty()
+                                ? "No consumer is known to have that queue; check that all have the same subscriptions:"
+                                : "Check the log and threads of the consumer" + consumer(queue)
+                                        + ", or restart it. For its threads:"),
+                "mqadmin",
+                "consumerStatus",
+                "-g",
+                summary.group(),
+                "-i",
+                Objects.toString(queue.client(), ""),
+                "-s");
+        if (!broker(queue).isEmpty()) {
+            add(
+                    "To read the message that waits:",
+                    "mqadmin",
+                    "queryMsgByOffset",
+                    "-b",
+                    broker(queue),
+                    "-t",
+                    queue.topic(),
+                    "-i",
+                    queueId,
+                    "-o",
+                    Long.toString(waiting));
+        }
+        Long repeats = queue.skipRepeats();
+        if (repeats != null) {
+            add(
+                    "The consumer has not finished that message. A skip drops it, and repeats "
+                            + (repeats == 0
+                                    ? "no other."
+                                    : "the " + Words.count(repeats, "message") + " after it, up to offset "
+                                            + (waiting + repeats) + ", which the consumer may have processed.")
+                            + " Skip it only if the consumer's log or threads name it. A listener that takes batches can hang in a later message, and one whose database is down hangs in all. To plan skipping that message:",
+                    "tidemark",
+                    "offsets",
+                    "reset",
+                    "--group",
+                    summary.group(),
+                    "--topic",
+                    queue.topic(),
+                    "--broker",
+                    broker(queue),
+                    "--queue",
+                    queueId,
+                    "--to-offset",
+                    Long.toString(waiting + 1));
+        }
+    }
+
+    private void explainLosses() {
+        if (orZero(summary.deadLettersPerMinute()) > 0) {
+            add("Its consumers give up on " + Words.count(orZero(summary.deadLettersPerMinute()), "message")
+                    + " per minute. They are in the topic %DLQ%" + summary.group()
+                    + "; the consumers' logs have the cause.");
+        }
+        if (orZero(summary.expired()) > 0) {
+            add(
+                    "Brokers deleted " + Words.count(orZero(summary.expired()), "message")
+                            + " before the group read them. Send them again if they matter. To prevent this, add consumers or raise the broker's fileReservedTime.");
+        }
+    }
+
+    private void addDeletion(String text, String topic) {
+        add(text, "tidemark", "offsets", "delete", "--group", summary.group(), "--topic", topic, "--all-brokers");
+    }
+
+    /** Leaves out an option whose value is "", and joins one to a name that would be read as another option. */
+    private void add(String text, String... words) {
+        Deque<String> command = new ArrayDeque<>();
+        for (String word : words) {
+            if (word.isEmpty()) {
+                command.removeLast();
+            } else {
+                command.add(
+                        word.startsWith("-") && command.getLast().matches("--[a-z]+")
+                                ? command.removeLast() + "=" + word
+                                : word);
+            }
+        }
+        steps.add(new Step(text, List.copyOf(command)));
+    }
+
+    private String broker(Position queue) {
+        return queue.broker().isEmpty() ? defaultBroker : queue.broker();
+    }
+
+    private static String name(Position queue) {
+        return queue.topic() + " queue " + queue.queueId() + (queue.broker().isEmpty() ? "" : " on " + queue.broker());
+    }
+
+    /** Returns the id and address of a queue's consumer, each after a space; "" if both are unknown. */
+    private static String consumer(Position queue) {
+        return (queue.client() == null ? "" : " " + queue.client())
+                + (queue.clientAddress() == null ? "" : " at " + queue.clientAddress());
+    }
+
+    private static long orZero(@Nullable Long number) {
+        return number == null ? 0 : number;
+    }
+}

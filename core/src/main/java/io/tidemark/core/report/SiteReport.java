@@ -1,0 +1,191 @@
+package io.tidemark.core.report;
+
+import io.tidemark.core.protocol.JsonBody;
+import io.tidemark.core.protocol.verdict.Stake;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a site's brokers, what to fix, and what Tidemark gains. A node serves it as JSON, and the page and the command line print it.
+ *
+ * @param timeMillis the nodes' time
+ * @param brokers worst first, like {@code fixes}
+ * @param mostAtStake the name of the broker that gains most; "" without figures
+ * @param leftOut the warning that views of groups and plans of changes need if some brokers have no plug-in; or ""
+ * @param method what the figures count
+ */
+public record SiteReport(
+        long timeMillis,
+        String headline,
+        String conclusion,
+        List<BrokerSummary> brokers,
+        List<Fix> fixes,
+        String mostAtStake,
+        List<Group> topGroups,
+        Failovers failovers,
+        String leftOut,
+        String method) {
+    /** How a broker gets the plug-in. */
+    public static final String BEGIN =
+            "Copy the tidemark-broker jar into the broker's lib/ directory, add tidemarkServers=HOST:PORT,... and tidemarkMode=observe to its broker.conf, and restart it.";
+
+    private static final int GROUPS_MAX = 10;
+
+    /** A site gains little if the mean is below this, and the peak below ten times as much. */
+    private static final long LITTLE_MESSAGES = 10;
+
+    /** One group's share of a broker's repeats without Tidemark, if its consumers restart. */
+    public record Group(String group, String broker, long mean, long peak) {}
+
+    /**
+     * The promotions and restarts in the history.
+     *
+     * @param rows newest first
+     * @param note their totals, and what is missing
+     */
+    public record Failovers(List<BrokerEvent> rows, String note) {
+        public static final Failovers UNREAD = new Failovers(List.of(), "");
+
+        public static Failovers of(List<BrokerEvent.Source> events, boolean complete) {
+            List<BrokerEvent> rows = BrokerEvent.join(events).stream()
+                    .filter(row -> row.failover() != null)
+                    .toList();
+            String totals = rows.isEmpty() ? "No failover or restart is recorded." : BrokerEvent.totals(rows);
+            return new Failovers(
+                    rows, (totals + (complete ? "" : " The history is incomplete, so some may be missing.")).strip());
+        }
+
+        public static Failovers unreadable(String why) {
+            return new Failovers(List.of(), "The failovers are left out: " + Words.sentence(why));
+        }
+    }
+
+    /**
+     * Computes the report.
+     *
+     * @param retired the brokers that have no plug-in on purpose
+     */
+    public static SiteReport of(long timeMillis, List<BrokerFacts> facts, List<String> retired, Failovers failovers) {
+        List<BrokerSummary> brokers = new ArrayList<>();
+        List<Fix> fixes = new ArrayList<>();
+        List<Group> groups = new ArrayList<>();
+        for (BrokerFacts broker : facts) {
+            List<Fix> own = Fix.of(broker);
+            fixes.addAll(own);
+            brokers.add(BrokerSummary.of(broker, own.size()));
+            Stake stake = broker.check().stake();
+            if (stake != null) {
+                stake.groups()
+                        .forEach(group -> groups.add(new Group(
+                                group.group(), broker.check().verdict().broker(), group.mean(), group.peak())));
+            }
+        }
+        brokers.sort(Comparator.comparing(BrokerSummary::state).thenComparingLong(broker -> -gain(broker)));
+        fixes.sort(Comparator.comparing(Fix::urgency));
+        Optional<BrokerSummary> most = brokers.stream()
+                .filter(broker -> broker.restarted() != null)
+                .max(Comparator.comparingLong(SiteReport::gain));
+        boolean isPilot = facts.stream()
+                .map(BrokerFacts::check)
+                .anyMatch(check -> check.verdict().observing() || BrokerState.of(check) == BrokerState.OBSERVING);
+        return new SiteReport(
+                timeMillis,
+                headline(brokers),
+                conclusion(brokers, most, isPilot, failovers),
+                brokers,
+                fixes,
+                most.map(BrokerSummary::broker).orElse(""),
+                groups.stream()
+                        .sorted(Comparator.comparingLong(group -> -group.mean()))
+                        .limit(GROUPS_MAX)
+                        .toList(),
+                failovers,
+                leftOut(brokers, retired),
+                "Consumers that keep running repeat only delayed and timer messages, retries, checked transactions and what they read with POP. The figures include the messages that a group's filter leaves out. They omit the commits of the last moment, which repeat with Tidemark too.");
+    }
+
+    private static long gain(BrokerSummary broker) {
+        return broker.restarted() == null ? -1 : broker.restarted().meanGain();
+    }
+
+    private static String headline(List<BrokerSummary> brokers) {
+        return brokers.stream()
+                .collect(Collectors.groupingBy(BrokerSummary::state, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(same -> (same.size() == 1
+                                ? same.get(0).broker() + " is "
+                                : Words.count(same.size(), "broker") + " are ")
+                        + same.get(0).state().word().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String conclusion(
+            List<BrokerSummary> brokers, Optional<BrokerSummary> most, boolean isPilot, Failovers failovers) {
+        List<BrokerSummary> unready = brokers.stream()
+                .filter(broker -> !broker.state().isReady() && !(isPilot && broker.state() == BrokerState.NOT_COVERED))
+                .toList();
+        if (brokers.isEmpty()) {
+            return "No broker reports yet. " + BEGIN;
+        } else if (!unready.isEmpty()) {
+            return (isPilot ? "Do not switch yet: " : "The site is not fully protected: ") + headline(unready)
+                    + ", so begin with the first thing to fix.";
+        } else if (!isPilot) {
+            return "Every broker is protected"
+                    + most.map(broker -> ": " + gainInWords(broker, "repeats")).orElse("") + ".";
+        } else if (failovers.rows().stream()
+                .anyMatch(row -> row.failover() != null && row.failover().skips() > 0)) {
+            return "Switch to the full mode: without it, consumers of this site skip messages in a failover.";
+        } else if (most.isEmpty()) {
+            return "Do not switch yet: no figure is recorded so far.";
+        }
+        boolean isLittle = brokers.stream()
+                .map(BrokerSummary::restarted)
+                .allMatch(each -> each == null
+                        || (each.meanGain() < LITTLE_MESSAGES && each.peakWithout() < 10 * LITTLE_MESSAGES));
+        if (isLittle && most.get().periodMillis() < Duration.ofDays(1).toMillis()) {
+            return "Do not switch yet: the figures show little gain, but cover only "
+                    + Words.duration(most.get().periodMillis()) + " and may miss your busiest hour.";
+        }
+        return (isLittle ? "This site gains little: " : "Switch to the full mode: ")
+                + gainInWords(most.get(), "would repeat") + ".";
+    }
+
+    private static String gainInWords(BrokerSummary broker, String verb) {
+        return "a failure of " + broker.broker() + "'s master " + verb + " about "
+                + Words.count(gain(broker), "fewer message") + " if all consumers restart"
+                + (broker.running() == null
+                        ? ""
+                        : ", and " + Words.number(broker.running().meanGain()) + " fewer if they keep running");
+    }
+
+    private static String leftOut(List<BrokerSummary> brokers, List<String> retired) {
+        List<String> names = Stream.concat(
+                        brokers.stream()
+                                .filter(broker -> broker.state() == BrokerState.NOT_COVERED)
+                                .map(BrokerSummary::broker),
+                        retired.stream())
+                .sorted()
+                .toList();
+        return names.isEmpty()
+                ? ""
+                : Words.some(names) + (names.size() == 1 ? " has" : " have")
+                        + " no plug-in. If a group also reads there, Tidemark neither shows that lag nor changes those offsets; use mqadmin for them.";
+    }
+
+    private record Body(@Nullable SiteReport report) {}
+
+    /** Reads the report in a response to {@code CHECK_BROKERS}. A node before 0.6.0 sends none. */
+    public static Optional<SiteReport> decode(byte[] body) {
+        return Optional.ofNullable(
+                JsonBody.decode(body, Body.class, "not a report on the brokers").report());
+    }
+}

@@ -1,0 +1,106 @@
+package io.tidemark.scenarios.duplicates;
+
+import io.tidemark.client.TidemarkException;
+import io.tidemark.core.report.Repeats;
+import io.tidemark.core.report.SiteReport;
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.scenarios.replicated.Replication;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.run.Tidemark;
+import io.tidemark.scenarios.run.VerdictWatch;
+import io.tidemark.scenarios.traffic.Protocol;
+import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.scenarios.traffic.Workload;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.awaitility.Awaitility;
+
+/** Kills the master of an observing pair, counts the repeated message bodies, and compares them with the report. */
+public record GainFigure(String name, Workload workload, Protocol protocol, boolean restarts) implements Scenario {
+    /** A master records its count 5 s after a consumer's start. */
+    private static final Duration RECORDED = Duration.ofSeconds(8);
+
+    @Override
+    public String description() {
+        return "the report against the real repeats of %s messages, for a %s consumer that %s"
+                .formatted(workload, protocol, restarts ? "restarts" : "keeps running")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        Replication replication = Replication.Controller.onFreePort(false);
+        stage.start(1, Distribution.V5_3, replication.nameServerSettings());
+        Side side = stage.side(BrokerKind.PLUGIN);
+        side.use(workload);
+        List<Broker> members = replication.installMembers(side);
+        for (Broker member : members) {
+            member.set("tidemarkMode", "observe");
+            member.set("timerWheelEnable", true);
+        }
+        Deployment deployment = new ReplicatedBrokers(
+                side, replication, members, protocol, restarts ? Fault.KILL_BOTH : Fault.KILL_MASTER);
+        Broker master = deployment.repair();
+        Traffic traffic = deployment.traffic();
+        traffic.start();
+        VerdictWatch verdicts = new VerdictWatch(stage.tidemark(), master.name());
+        verdicts.await("the pair observes", verdict -> verdict.kind().equals("observing"));
+
+        Instant due = deployment.awaitSave().plus(deployment.cycle().dividedBy(2));
+        verdicts.await(
+                "the slave reports",
+                verdict -> VerdictWatch.hasReportedSince(verdict.members().get(1), due));
+        Repeats forecast = Objects.requireNonNull(report(stage).brokers().get(0).running());
+        deployment.fault().inject(master, traffic);
+        traffic.producer().stop();
+        Tally before = Tally.of(List.of(), traffic.consumer().journal().consumed());
+        Broker successor = deployment.recover();
+        if (restarts) {
+            traffic.consumer().start();
+        }
+        traffic.drain(successor);
+        long reported = avoided(stage);
+        long repeated = traffic.drain(successor).since(before).duplicates();
+
+        stage.report()
+                .require(
+                        "%d messages were repeated, and the report has %d".formatted(repeated, reported),
+                        Math.abs(reported - repeated) <= Math.max(10, repeated / 10));
+        stage.report()
+                .require(
+                        "the forecast for running consumers had a peak of " + forecast.peakWithout(),
+                        (forecast.peakWithout() == 0) == (workload == Workload.PLAIN && protocol == Protocol.PULL));
+
+        long period = report(stage).brokers().get(0).periodMillis();
+        stage.tidemark().cluster().killAll();
+        stage.tidemark().cluster().start();
+        Tidemark.awaitValue(
+                "the figures after the node's restart",
+                () -> report(stage).brokers().get(0).periodMillis() > period,
+                true);
+    }
+
+    /** Returns the repeats that the report gives for the latest failover, whose consumers have started. */
+    static long avoided(Stage stage) throws TidemarkException {
+        Awaitility.await()
+                .pollDelay(RECORDED)
+                .atMost(ClusterNode.PATIENCE)
+                .until(() -> !report(stage).failovers().rows().isEmpty());
+        return Objects.requireNonNull(report(stage).failovers().rows().get(0).failover())
+                .repeats();
+    }
+
+    private static SiteReport report(Stage stage) throws TidemarkException {
+        return SiteReport.decode(stage.tidemark().client().reportOnBrokers(true))
+                .orElseThrow();
+    }
+}
