@@ -17,7 +17,7 @@
 
     <properties>
         <java.version>17</java.version>
-        <tidemark.version>0.5.0</tidemark.version>
+        <tidemark.version>0.6.0</tidemark.version>
     </properties>
 
     <dependencies>

@@ -15,7 +15,7 @@ spec:
       type: RuntimeDefault
   initContainers:
     - name: tidemark-plugin
-      image: tidemark:0.5.0
+      image: tidemark:0.6.0
       securityContext:
         allowPrivilegeEscalation: false
         capabilities:
