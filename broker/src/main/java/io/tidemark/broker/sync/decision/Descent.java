@@ -17,6 +17,9 @@ public final class Descent {
     /** The buckets in which Tidemark has a later offset or a reset. */
     private final BitSet mixed = new BitSet();
 
+    /** The buckets in which the table has taken a reset, so that its own stamps no longer hold. */
+    private final BitSet reset = new BitSet();
+
     /** Whether the table keeps an offset that Tidemark's state does not include. */
     private boolean leads;
 
@@ -34,6 +37,10 @@ public final class Descent {
         if (decision.difference.isLater()) {
             mixed.set(Stamps.bucket(row));
         }
+    }
+
+    public void addTakenReset(String row) {
+        reset.set(Stamps.bucket(row));
     }
 
     /** Records a reset that neither the table's stamp nor Tidemark's accounts for. */
@@ -62,7 +69,7 @@ public final class Descent {
     /** Returns the stamps of the table as it replaces Tidemark's. A contested bucket must not agree with Tidemark's. */
     public Stamps mergedStamps() {
         if (evidence.log != Evidence.Log.SAME) {
-            return comparison.ownStamps;
+            return comparison.ownStamps.with(reset::get, bucket -> Stamps.UNKNOWN);
         }
         // A bucket that is kept as a whole still agrees with the table's other copies.
         boolean keepsAll =

@@ -227,6 +227,9 @@ final class Merge {
                 : !wasServed && !decision.facts.has(Fact.SAME_STAMP)) {
             descent.addUnstampedReset(name);
         }
+        if (target != null && !target.equals(own)) {
+            descent.addTakenReset(name);
+        }
         report.addReset(decision, own);
         return target;
     }
