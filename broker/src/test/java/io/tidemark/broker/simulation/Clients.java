@@ -238,7 +238,7 @@ final class Clients {
         world.oracle.protection.checkpoints.deletingTopic(broker);
         broker.duty.topicDeletedMillis = world.millis;
         world.oracle.topicDeleted = true;
-world.oracle.resets.deletingTopic(broker.store);
+        world.oracle.resets.deletingTopic(broker.store);
         world.append(broker.store, Position.TOPIC, Message.TOPIC_DELETED);
         List<String> rows = Position.GROUPS.stream()
                 .map(group -> RowNames.of(Position.TOPIC, group))

@@ -224,14 +224,15 @@ final class StockComparison {
     }
 
     /** Leaves it open whether the group gets the new messages that a reset has passed. */
-void waiveBefore(Store store, Position position, Move reset) {
- List<Message> queue = store.queue(position);
- for (Message message : queue.subList(0, queue.indexOf(reset.passed()) + 1)) {
-  states.putIfAbsent(new Key(position.group(), message), new State(Need.OPTIONAL, reset.id(), reset.id(), null));
- }
-}
+    void waiveBefore(Store store, Position position, Move reset) {
+        List<Message> queue = store.queue(position);
+        for (Message message : queue.subList(0, queue.indexOf(reset.passed()) + 1)) {
+            states.putIfAbsent(
+                    new Key(position.group(), message), new State(Need.OPTIONAL, reset.id(), reset.id(), null));
+        }
+    }
 
-boolean isNew(Position position, Message message) {
+    boolean isNew(Position position, Message message) {
         return state(position, message).equals(NEW);
     }
 

@@ -123,14 +123,19 @@ final class TidemarkResets {
     }
 
     /** Keeps the operator's last word on a deleted topic's messages, which a truncated log can bring back. */
-void deletingTopic(Store store) {
- for (Position position : Position.ALL) {
-  of(position).stream().findFirst().filter(reset -> !reset.answered && position.topic().equals(Position.TOPIC))
-   .ifPresent(reset -> world.oracle.stock.waiveBefore(store, position, reset.move));
- }
-}
+    void deletingTopic(Store store) {
+        for (Position position : Position.ALL) {
+            if (position.topic().equals(Position.TOPIC)) {
+                world.oracle.stock.waiveRepeats(store, position);
+                of(position).stream()
+                        .findFirst()
+                        .filter(reset -> !reset.answered)
+                        .ifPresent(reset -> world.oracle.stock.waiveBefore(store, position, reset.move));
+            }
+        }
+    }
 
-void copied(Host slave) {
+    void copied(Host slave) {
         resets.forEach(reset -> reset.uncopied.remove(slave));
     }
 
