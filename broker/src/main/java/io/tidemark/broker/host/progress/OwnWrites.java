@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * those messages again. The cursors cannot tell their number, because most of the work between two cursors writes nothing. Thread-safe.
  */
 public final class OwnWrites implements CommitLogDispatcher {
+    private static final String HALF_TOPIC = "RMQ_SYS_TRANS_HALF_TOPIC";
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long POPS_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final Pattern MILLIS = Pattern.compile("[0-9]{1,18}");
@@ -33,6 +34,7 @@ public final class OwnWrites implements CommitLogDispatcher {
     // The following fields are guarded by this.
     private final NavigableMap<Long, Long> timersByDueTime = new TreeMap<>();
     private final Uncopied retries = new Uncopied();
+    private final Uncopied checks = new Uncopied();
     private final Uncopied commits = new Uncopied();
 
     private volatile boolean isSlave;
@@ -60,7 +62,7 @@ public final class OwnWrites implements CommitLogDispatcher {
         String topic = message.getTopic();
         String id = message.getUniqKey();
         Map<String, String> properties = message.getPropertiesMap();
-        if (topic.regionMatches(true, 0, "rmq_sys_", 0, "rmq_sys_".length())) {
+        if (topic.regionMatches(true, 0, "rmq_sys_", 0, "rmq_sys_".length()) && !topic.equals(HALF_TOPIC)) {
             Matcher checkpoint = id != null && id.endsWith("@ck") ? CHECKPOINT.matcher(id) : null;
             if (checkpoint != null && checkpoint.matches()) {
                 poppedNanos.put(checkpoint.group(1), System.nanoTime());
@@ -78,7 +80,7 @@ public final class OwnWrites implements CommitLogDispatcher {
         } else if (due != null && MILLIS.matcher(due).matches()) {
             timersByDueTime.merge(Long.valueOf(due), 1L, Long::sum);
         } else if (properties.containsKey("TRANSACTION_CHECK_TIMES")) {
-            commits.writes++;
+            (topic.equals(HALF_TOPIC) ? checks : commits).writes++;
         }
     }
 
@@ -103,12 +105,15 @@ public final class OwnWrites implements CommitLogDispatcher {
         timersByDueTime.headMap(timerMillis == 0 ? Long.MAX_VALUE : timerMillis).clear();
         retries.follow(
                 broker.offsets().rows().get("rmq_sys_REVIVE_LOG_" + broker.cluster() + "@CID_RMQ_SYS_REVIVE_GROUP"));
-        commits.follow(broker.offsets().rows().get("RMQ_SYS_TRANS_HALF_TOPIC@CID_RMQ_SYS_TRANS"));
+        Map<Integer, Long> checked = broker.offsets().rows().get(HALF_TOPIC + "@CID_RMQ_SYS_TRANS");
+        checks.follow(checked);
+        commits.follow(checked);
     }
 
     public synchronized long uncopied() {
+        // A commit can answer a check from before the copy, and a check can end in a rollback. Neither repeats.
         return retries.writes
-                + commits.writes
+                + Math.min(checks.writes, commits.writes)
                 + timersByDueTime.values().stream().mapToLong(Long::longValue).sum();
     }
 
