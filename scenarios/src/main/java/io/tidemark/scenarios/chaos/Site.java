@@ -36,8 +36,8 @@ import org.apache.rocketmq.client.exception.MQClientException;
 final class Site implements AutoCloseable {
 
     private static final int DISK_MEGABYTES = 128;
-    /** RocketMQ first checks its disk a minute after its start. */
-    private static final Duration FIRST_DISK_CHECK = Duration.ofSeconds(62);
+    /** RocketMQ first checks its disk a minute after its store has started. On a busy host, that is long after {@code bootTimestamp}. */
+    private static final Duration FIRST_DISK_CHECK = Duration.ofSeconds(90);
 
     private final Side side;
     private final Setup setup;
