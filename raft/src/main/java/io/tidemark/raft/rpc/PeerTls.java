@@ -180,7 +180,8 @@ public final class PeerTls {
                         "TLS handshake with the node at {} timed out after {} ms: it may be starting, or" + " busy",
                         node,
                         handshakeMillisMax);
-            } else if (done.cause() instanceof SSLException rejection) {
+            } else if (done.cause() instanceof SSLException rejection && channel.remoteAddress() != null) {
+                // A refused connection has no remote address, and says nothing about TLS.
                 LOG.warn("cannot establish TLS with the node at {}: {}", node, rejection.getMessage());
             }
         });
