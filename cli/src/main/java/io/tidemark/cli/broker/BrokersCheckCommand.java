@@ -63,7 +63,7 @@ final class BrokersCheckCommand implements Callable<Integer> {
     @Option(
             names = "--allow-observing",
             description =
-                    "Also accept a broker that observes correctly, and would be protected in full mode. This gates a pilot's rollout.")
+                    "Also accept a broker that observes correctly, and would be protected in full mode, or whose observing slaves await their master. This gates a pilot's rollout.")
     private boolean allowObserving;
 
     @Mixin
@@ -156,7 +156,9 @@ final class BrokersCheckCommand implements Callable<Integer> {
     }
 
     private boolean passes(BrokerCheck check) {
-        return check.verdict().verdict() == Verdict.PROTECTED || (allowObserving && check.wouldBeProtected());
+        return check.verdict().verdict() == Verdict.PROTECTED
+                || (allowObserving
+                        && (check.wouldBeProtected() || check.verdict().kind().equals(BrokerCheck.AWAITING_MASTER)));
     }
 
     private static boolean areNewerThan(List<BrokerCheck> brokers, long ageMillis) {

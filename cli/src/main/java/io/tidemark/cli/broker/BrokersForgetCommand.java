@@ -1,6 +1,7 @@
 package io.tidemark.cli.broker;
 
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.connect.Site;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
@@ -14,6 +15,7 @@ import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.core.report.BrokerState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -124,6 +126,15 @@ final class BrokersForgetCommand implements Callable<Integer> {
                 response.changed() == 0
                         ? name + " was already forgotten."
                         : "Forgot " + name + " at revision " + response.revision() + ".");
+        retireIfGone(client);
+    }
+
+    /** Otherwise the other brokers would report this one as not covered, which raises an alert. */
+    private void retireIfGone(TidemarkClient client) throws TidemarkException {
+        if (Site.readIfServed(client).brokers().stream()
+                .anyMatch(broker -> broker.broker().equals(name) && broker.state() == BrokerState.NOT_COVERED)) {
+            client.operation(reason.text()).retireBrokerMembers(name);
+        }
     }
 
     private void showPlan(BrokerStatus broker) throws IOException {

@@ -41,7 +41,8 @@ import org.slf4j.LoggerFactory;
 public final class BrokerMembers {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerMembers.class);
 
-    // A message on these channels has the broker's name, followed by a report, nothing, or a note's text.
+    // A message on these channels has the broker's name, followed by a report, a byte if it has no claim, or a note's
+    // text.
     private static final String REPORTS = "member-reports";
     private static final String RETIREMENTS = "member-retirements";
     private static final String TAKEOVERS = "takeovers";
@@ -95,7 +96,7 @@ public final class BrokerMembers {
                 LOG.debug("no capacity for a relayed member report of broker='{}'", broker);
             }
         });
-        serve(nodes, RETIREMENTS, (broker, body) -> retireHere(broker));
+        serve(nodes, RETIREMENTS, (broker, body) -> retireHere(broker, body.length > 0 || isUnclaimed(broker)));
         serve(
                 nodes,
                 TAKEOVERS,
@@ -115,8 +116,10 @@ public final class BrokerMembers {
 
     /** Stops expecting a broker's stopped and vanished members, or a plug-in on a broker that has none. */
     public void retire(String broker) {
-        retireHere(broker);
-        relay(RETIREMENTS, broker, new byte[0]);
+        boolean isUnclaimed = isUnclaimed(broker);
+        retireHere(broker, isUnclaimed);
+        // Another node may not have applied the removal of the claim yet.
+        relay(RETIREMENTS, broker, new byte[isUnclaimed ? 1 : 0]);
     }
 
     /** Counts a note that the history has recorded, if it is about a takeover. */
@@ -225,12 +228,17 @@ public final class BrokerMembers {
         return kept;
     }
 
-    private synchronized void retireHere(String broker) {
+    private boolean isUnclaimed(String broker) {
+        return store.claims().stream().noneMatch(claim -> claim.broker().equals(broker));
+    }
+
+    private synchronized void retireHere(String broker, boolean isUnclaimed) {
         Roster roster = rosters.get(broker);
         if (roster != null) {
             roster.retire(monotonicMillis.getAsLong());
             expire();
-        } else if (store.claims().stream().noneMatch(claim -> claim.broker().equals(broker))) {
+        }
+        if (isUnclaimed && (roster == null || !roster.hasLiveMember(expiredAtMillis))) {
             neighbourhood.retire(names.told(broker));
         }
     }

@@ -44,6 +44,9 @@ final class Roster {
         /** Whether this member has taken the place of one at another address. */
         boolean isReplacement;
 
+        /** The first replication connection of this process. A restart of the master ends it. */
+        String firstLink = "";
+
         Seat(MemberReport report, long nowMillis) {
             this.report = report;
             this.joinedMillis = nowMillis;
@@ -51,6 +54,14 @@ final class Roster {
 
         boolean isLive(long nowMillis) {
             return new Verdicts.Heard(report, nowMillis - receivedMillis).isLive();
+        }
+
+        boolean observesItsFirstMaster(long nowMillis) {
+            return isLive(nowMillis)
+                    && report.mode().equals("observe")
+                    && report.forecast().role().equals("slave")
+                    && !firstLink.isEmpty()
+                    && report.link().equals(firstLink);
         }
 
         boolean isFresh(long nowMillis) {
@@ -89,6 +100,10 @@ final class Roster {
         } else if (seat.report.session() != report.session()) {
             seat.previousSession = OptionalLong.of(seat.report.session());
             seat.restartedMillis = nowMillis;
+            seat.firstLink = "";
+        }
+        if (seat.firstLink.isEmpty()) {
+            seat.firstLink = report.link();
         }
         seat.report = report;
         seat.receivedMillis = nowMillis;
@@ -149,7 +164,11 @@ final class Roster {
                 .toList();
         long settleMillis = seats.size() == 1 ? ALONE_SETTLE_MILLIS : Verdicts.FRESH_MILLIS;
         boolean settled = nowMillis - listeningSinceMillis >= settleMillis;
-        BrokerVerdict verdict = Verdicts.of(broker, claim, reports, settled);
+        boolean awaitsMaster = claim == null
+                && !seats.isEmpty()
+                && seats.values().stream().allMatch(seat -> seat.observesItsFirstMaster(nowMillis));
+        BrokerVerdict verdict =
+                awaitsMaster ? Verdicts.awaitingMaster(broker, reports) : Verdicts.of(broker, claim, reports, settled);
         return new BrokerCheck(
                 verdict,
                 Coverage.of(reports),

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Builds API responses for {@link ServedPage#respond}. A test adds the optional members that it needs. */
 final class PageResponses {

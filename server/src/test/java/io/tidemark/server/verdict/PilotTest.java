@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
 import io.tidemark.core.protocol.verdict.Stake;
@@ -196,5 +197,52 @@ class PilotTest {
         assertThat(node.checks().get(0).stake())
                 .extracting("periodMillis", "meanWithout", "peakWithout")
                 .containsExactly(3_000L, 200L, 300L);
+    }
+
+    @Test
+    void aSlaveAwaitsItsMasterOnlyUntilThatHasRestarted() {
+        assertThat(kindAfterSlavesReport("")).isEqualTo("no-claim");
+        assertThat(kindAfterSlavesReport("s:4001")).isEqualTo(BrokerCheck.AWAITING_MASTER);
+        assertThat(kindAfterSlavesReport("")).isEqualTo("no-claim");
+        assertThat(kindAfterSlavesReport("s:4002")).isEqualTo("no-claim");
+
+        session++;
+        assertThat(kindAfterSlavesReport("s:4003")).isEqualTo(BrokerCheck.AWAITING_MASTER);
+        mode = "full";
+        assertThat(kindAfterSlavesReport("s:4003")).isEqualTo("no-claim");
+    }
+
+    @Test
+    void aBrokerThatHasJustBackedOutCanBeRetired() {
+        assertThat(kindAfterSlavesReport("")).isEqualTo("no-claim");
+        LongStream.range(0, 3).forEach(i -> report(25));
+        nowMillis += 2_000;
+
+        node.retire("broker-b");
+
+        assertThat(node.verdicts()).extracting("broker").containsExactly("broker-a");
+    }
+
+    private String kindAfterSlavesReport(String link) {
+        Forecast forecast = new Forecast(Verdict.UNPROTECTED, kind, "Cause", "", "slave", 0, -1, 0, 0, List.of());
+        assertThat(node.report(
+                        "broker-b",
+                        new MemberReport(
+                                "s:1",
+                                session,
+                                ++sequence,
+                                false,
+                                mode,
+                                "1",
+                                "5",
+                                forecast,
+                                link,
+                                List.of(),
+                                List.of(),
+                                Map.of(),
+                                Map.of(),
+                                null)))
+                .isTrue();
+        return node.verdicts().get(1).kind();
     }
 }

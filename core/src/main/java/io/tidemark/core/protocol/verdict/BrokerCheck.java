@@ -20,6 +20,9 @@ public record BrokerCheck(
     /** The kind of verdict of a broker that a name server knows, and that has no plug-in. */
     public static final String NOT_COVERED = "not-covered";
 
+    /** The kind of verdict of a broker whose rollout has reached slaves, but not yet the master. */
+    public static final String AWAITING_MASTER = "awaiting-master";
+
     public BrokerCheck {
         uncovered = List.copyOf(uncovered);
     }

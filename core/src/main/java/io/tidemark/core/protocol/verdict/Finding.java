@@ -19,6 +19,11 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
             "Slaves run the plug-in, but no master has attached yet.",
             "Install the plug-in on the master too. If it has the plug-in, see tidemarkCause in its 'mqadmin brokerStatus'.");
 
+    static final Finding AWAITING_MASTER = unknown(
+            BrokerCheck.AWAITING_MASTER,
+            "The listed slaves observe, and the master has not been restarted since they started.",
+            "Install the plug-in on any other slave, and then on the master.");
+
     /** Returns a member's own forecast. */
     static Finding of(MemberReport report) {
         MemberReport.Forecast forecast = report.forecast();

@@ -23,6 +23,7 @@ public final class Verdicts {
     private static final String OBSERVING = "observing";
 
     private final String broker;
+    private final Finding unclaimed;
     private final List<Member> members = new ArrayList<>();
 
     /** The members that report, and are not in {@link #members} yet. */
@@ -49,7 +50,8 @@ public final class Verdicts {
         }
     }
 
-    private Verdicts(String broker, List<Heard> reports) {
+    private Verdicts(String broker, List<Heard> reports, Finding unclaimed) {
+        this.unclaimed = unclaimed;
         this.broker = broker;
         reports.stream()
                 .sorted(Comparator.comparing(heard -> heard.report().address()))
@@ -64,7 +66,7 @@ public final class Verdicts {
      * @param settled whether reports have been collected for long enough that every running member has sent one
      */
     public static BrokerVerdict of(String broker, @Nullable Claim claim, List<Heard> reports, boolean settled) {
-        return new Verdicts(broker, reports).combine(claim, settled);
+        return new Verdicts(broker, reports, Finding.NO_CLAIM).combine(claim, settled);
     }
 
     /**
@@ -86,6 +88,11 @@ public final class Verdicts {
                 -1,
                 List.of(),
                 List.of());
+    }
+
+    /** Returns the verdict of a broker without a claim, whose slaves observe and are still connected to their first master. */
+    public static BrokerVerdict awaitingMaster(String broker, List<Heard> reports) {
+        return new Verdicts(broker, reports, Finding.AWAITING_MASTER).combine(null, true);
     }
 
     /** Whether only the observe mode stands between a verdict and {@code PROTECTED}. */
@@ -135,7 +142,7 @@ public final class Verdicts {
 
     /** Lists the members. The missing master is the cause, because the slaves' forecasts may only be its effects. */
     private Finding withoutMaster(@Nullable Claim claim) {
-        Finding finding = Finding.NO_CLAIM;
+        Finding finding = unclaimed;
         Heard rival = take(live, heard -> heard.report().forecast().isOfMaster());
         if (rival != null) {
             finding = unmatched(rival.report(), List.of());
