@@ -28,6 +28,13 @@ bootstrap:
   # For each of the Job's attempts.
   timeoutSeconds: 600
 
+backup:
+  # An existing PersistentVolumeClaim, on other storage than the nodes'. It turns on a CronJob that writes backups there.
+  claimName: ""
+  schedule: "0 * * * *"
+  # How many backups to keep.
+  keep: 48
+
 # Keeps the pods and their volumes but runs no node, for "tidemark restore" and "tidemark recover".
 maintenance: false
 

@@ -115,12 +115,15 @@ groups:
 
       - alert: TidemarkClusterSplit
         # A deposed leader is ready for a few seconds at most.
-        expr: count by (job, namespace) (tidemark_leader == 1 and tidemark_ready == 1) > 1
+        expr: >-
+          count by (job, namespace) (tidemark_leader == 1 and tidemark_ready == 1) > 1
+          or max by (job, namespace) (ALERTS{alertname="TidemarkClusterSplit", alertstate="firing"})
+          and on (job, namespace) tidemark:settled == 0
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.job }} is split into {{ $value }} clusters'
+          summary: '{{ $labels.job }} is split into several clusters'
           description: 'Each takes commits, as after a restore on several hosts. Keep one cluster, empty the other nodes and add them to it.'
           runbook: docs/operating/alerts.md#tidemarkclustersplit
 
@@ -251,6 +254,16 @@ groups:
           summary: '{{ $labels.instance }} has written no snapshot for {{ if $value }}{{ $value | humanizeDuration }}{{ else }}a long time{{ end }}'
           description: 'The Raft log is growing and consumerOffset.json is out of date. "tidemark cluster status" gives the reason, usually a full disk.'
           runbook: docs/operating/alerts.md#tidemarksnapshotsold
+
+      - alert: TidemarkBackupOld
+        # A node forgets the time when it restarts, so Prometheus remembers it.
+        expr: time() - max by (job, namespace) (max_over_time(tidemark_backup_timestamp_seconds[14d]) > 0) > 25 * 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The last good backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old'
+          description: 'The log of the unit tidemark-backup, or of the backup Job, gives the reason.'
+          runbook: docs/operating/alerts.md#tidemarkbackupold
 
       - alert: TidemarkLogDiskFull
         # The 4-hour forecast must hold for two consecutive half hours, so that one large file does not trigger it. The

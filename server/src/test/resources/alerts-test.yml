@@ -538,6 +538,6 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: tidemark}
             exp_annotations:
-              summary: 'tidemark is split into 2 clusters'
+              summary: 'tidemark is split into several clusters'
               description: 'Each takes commits, as after a restore on several hosts. Keep one cluster, empty the other nodes and add them to it.'
               runbook: docs/operating/alerts.md#tidemarkclustersplit

@@ -247,6 +247,14 @@ final class Calls {
                 1, deadline, false, until -> requests.askAt(node, Request.readSnapshot(header), reader, until));
     }
 
+    Call<Long> confirmBackup(ServerAddress node, long revision, Duration deadline) {
+        return new Call<>(
+                1,
+                deadline,
+                false,
+                until -> requests.askAt(node, Request.confirmBackup(revision), NodeResponse::revision, until));
+    }
+
     /** Validates and copies the positions. Rejecting them here keeps an invalid commit from failing a shared frame. */
     static List<Position> checked(List<Position> positions) throws InvalidRequestException {
         List<Position> copy = List.copyOf(positions);

@@ -249,6 +249,17 @@ final class Request {
         return read(RequestCode.READ_SNAPSHOT, header.toFields());
     }
 
+    /** An older node takes it for a read of a snapshot that it has released. */
+    static Request confirmBackup(long revision) {
+        return read(
+                RequestCode.READ_SNAPSHOT,
+                ExtFields.builder()
+                        .add(FieldName.REVISION, revision)
+                        .add(FieldName.FROM, 0)
+                        .add(FieldName.BACKED_UP, "true")
+                        .build());
+    }
+
     static Request addMember(String node, ServerAddress raft) {
         ExtFields fields = new AddMemberRequestHeader(node, raft.host(), raft.port()).toFields();
         return change(RequestCode.ADD_MEMBER, fields);

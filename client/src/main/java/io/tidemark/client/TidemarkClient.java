@@ -634,6 +634,15 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
+     * Tells a node that its {@linkplain #copySnapshot copy} is stored and verified. The alert on old backups counts from this call.
+     *
+     * @throws RefusedException if the node is older than 0.6.0
+     */
+    public void confirmBackup(ServerAddress node, long revision) throws TidemarkException {
+        long unused = admission.await(calls.confirmBackup(node, revision, options.deadline()));
+    }
+
+    /**
      * Closes the client. Rejects new requests, waits up to the client's deadline for those in flight, fails the rest,
      * and disconnects. An interrupt ends the wait. Closing again has no effect.
      */

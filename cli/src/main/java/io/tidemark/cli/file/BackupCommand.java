@@ -11,6 +11,7 @@ import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.client.NodeReport;
+import io.tidemark.client.ServerAddress;
 import io.tidemark.client.SnapshotPart;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
@@ -58,11 +59,18 @@ public final class BackupCommand implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    @Parameters(paramLabel = "FILE", description = "The file to write.")
+    @Parameters(paramLabel = "FILE", description = "The file to write, or with --keep a directory.")
     private Path path = Path.of("");
 
     @Option(names = "--history", paramLabel = "HISTORY_FILE", description = "Also copy the history, to this file.")
     private Optional<Path> historyPath = Optional.empty();
+
+    @Option(
+            names = "--keep",
+            paramLabel = "N",
+            description =
+                    "For scheduled backups: name the file by the time, delete all but the latest N, and report the success for the alert on old backups.")
+    private Optional<Integer> keep = Optional.empty();
 
     @Option(names = "--overwrite", description = "Replace an existing file.")
     private boolean overwrite;
@@ -81,6 +89,11 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
+        if (keep.isPresent() && keep.get() < 1) {
+            throw new CommandFailedException(ExitCode.USAGE, "--keep is " + keep.get() + ", expected 1 or more.");
+        }
+        Optional<BackupSeries> series = keep.map(count -> new BackupSeries(path, count));
+        path = series.map(BackupSeries::next).orElse(path);
         NewFile file = NewFile.at(path, overwrite);
         Optional<NewFile> historyFile = historyFile();
         LoadedSnapshot backup;
@@ -88,7 +101,12 @@ public final class BackupCommand implements Callable<Integer> {
             List<NodeReport> nodes = client.clusterStatus().nodes().stream()
                     .sorted(Comparator.comparingInt(BackupCommand::preference).reversed())
                     .toList();
-            backup = file.write(part -> copyFromAny(client, nodes, part));
+            Supplied supplied = file.write(part -> copyFromAny(client, nodes, part));
+            backup = supplied.backup();
+            if (series.isPresent()) {
+                series.get().trim(path);
+                confirm(client, supplied);
+            }
         }
         try (RowPrinter rows = output.rows(terminal, VerifiedFile.COLUMNS)) {
             VerifiedFile.ofTidemark(path, backup).print(rows);
@@ -101,6 +119,18 @@ public final class BackupCommand implements Callable<Integer> {
             terminal.say("Wrote the history to " + historyPath.orElseThrow() + " and verified the file.");
         }
         return ExitCode.DONE;
+    }
+
+    private record Supplied(ServerAddress node, long revision, LoadedSnapshot backup) {}
+
+    private void confirm(TidemarkClient client, Supplied supplied) {
+        try {
+            client.confirmBackup(supplied.node(), supplied.revision());
+        } catch (TidemarkException e) {
+            terminal.say(
+                    "Warning: the backup is good, but the alert on old backups does not count it, which needs a running node of 0.6.0 or later: "
+                            + e.getMessage());
+        }
     }
 
     private Optional<NewFile> historyFile() throws CommandFailedException {
@@ -134,20 +164,21 @@ public final class BackupCommand implements Callable<Integer> {
                 .orElse(-1);
     }
 
-    private LoadedSnapshot copyFromAny(TidemarkClient client, List<NodeReport> nodes, Path part)
+    private Supplied copyFromAny(TidemarkClient client, List<NodeReport> nodes, Path part)
             throws IOException, CommandFailedException {
         int exitCode = ExitCode.UNAVAILABLE;
         for (NodeReport node : nodes) {
             String name = servers.nameOf(node);
+            long revision;
             try (Copy copy = new Copy(Files.newOutputStream(part))) {
-                client.copySnapshot(node.address(), timeout, copy);
+                revision = client.copySnapshot(node.address(), timeout, copy);
             } catch (TidemarkException e) {
                 terminal.say(name + " could not supply a backup: " + e.getMessage());
                 exitCode = FailureReport.exitCode(e);
                 continue;
             }
             try {
-                return new OffsetSnapshotLoader().load(part);
+                return new Supplied(node.address(), revision, new OffsetSnapshotLoader().load(part));
             } catch (SnapshotFormatException e) {
                 terminal.say("the backup from " + name + " is corrupt: " + e.problem());
                 exitCode = ExitCode.FAILED;

@@ -124,6 +124,7 @@ public final class FieldName {
     public static final String RETIRED_MILLIS = "retiredMillis";
     public static final String REVERSE = "reverse";
     public static final String REPORT = "report";
+    public static final String BACKED_UP = "backedUp";
     public static final String RETIRED_BROKERS = "retiredBrokers";
     /** The cause and the remedy in a broker's notice. */
     public static final String TEXT = "text";

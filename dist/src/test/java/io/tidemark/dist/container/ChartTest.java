@@ -162,4 +162,21 @@ class ChartTest {
                 .contains("-Dtidemark.servers="
                         + release.environment(NODES, "pod").get("TIDEMARK_SERVERS"));
     }
+
+    @Test
+    void claimTurnsOnBackupsWithTheBootstrapsAccess() {
+        assertThat(Release.render().all("CronJob")).isEmpty();
+
+        Release release = Release.render(Release.SECURED + ",backup.claimName=saved,backup.keep=7");
+
+        JsonNode pod = release.only("CronJob").at("/spec/jobTemplate/spec/template/spec");
+        JsonNode container = pod.at("/containers/0");
+        assertThat(Tools.strings(container.path("command")))
+                .containsExactly("tidemark", "backup", "/backups", "--keep", "7");
+        assertThat(container.path("env")).isEqualTo(release.container("Job").path("env"));
+        assertThat(container.path("volumeMounts").findValuesAsText("name"))
+                .isEqualTo(pod.path("volumes").findValuesAsText("name"));
+        assertThat(pod.findValuesAsText("claimName")).containsExactly("saved");
+        assertThat(pod.path("securityContext")).isEqualTo(release.pod(NODES).path("securityContext"));
+    }
 }

@@ -1,16 +1,19 @@
 package io.tidemark.server.metrics;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.server.remoting.ClientLimit;
 import io.tidemark.server.remoting.RequestObserver;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts responses to clients. Called on event loops, once per group of responses that are flushed together. */
 final class RequestMeters implements RequestObserver {
@@ -18,6 +21,7 @@ final class RequestMeters implements RequestObserver {
     private final SlowCommitLog slowCommits;
     private final Counter requests;
     private final Timer responses;
+    private final AtomicLong backupSeconds = new AtomicLong();
     private final Map<ErrorKind, Counter> errors = new EnumMap<>(ErrorKind.class);
     private final Map<ClientLimit, Counter> rejections = new EnumMap<>(ClientLimit.class);
 
@@ -27,6 +31,10 @@ final class RequestMeters implements RequestObserver {
                 .description("Completed client requests of all types")
                 .register(registry);
         this.responses = LatencyTimers.commitStage("answer", registry);
+        Gauge.builder("tidemark.backup.timestamp", backupSeconds::get)
+                .baseUnit("seconds")
+                .description("When this process last supplied a scheduled backup that was verified, or 0")
+                .register(registry);
         for (ErrorKind kind : ErrorKind.values()) {
             errors.put(
                     kind,
@@ -70,5 +78,10 @@ final class RequestMeters implements RequestObserver {
     @Override
     public void limited(ClientLimit limit) {
         Objects.requireNonNull(rejections.get(limit), limit.name()).increment();
+    }
+
+    @Override
+    public void backedUp() {
+        backupSeconds.set(Instant.now().getEpochSecond());
     }
 }

@@ -94,7 +94,7 @@ public final class RemotingListener implements AutoCloseable {
         BrokerNames brokers = new BrokerNames(brokerName);
         this.members = new BrokerMembers(store, brokers);
         this.router = new RequestRouter(
-                RequestHandlers.of(store, lag, members, brokers, clientAddress, scans, access),
+                RequestHandlers.of(store, lag, members, brokers, clientAddress, scans, access, observer::backedUp),
                 access,
                 new RequestAudit(audit));
         this.stalled = new StalledBytes(settings.stalledBytesMax());

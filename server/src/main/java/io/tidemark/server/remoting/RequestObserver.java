@@ -18,4 +18,7 @@ public interface RequestObserver {
 
     /** Reports a connection that was closed, or a request that was rejected, because of a client limit. */
     default void limited(ClientLimit limit) {}
+
+    /** Reports that a client has stored and verified a scheduled backup. */
+    default void backedUp() {}
 }

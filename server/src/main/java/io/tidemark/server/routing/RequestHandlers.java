@@ -67,9 +67,11 @@ public final class RequestHandlers {
             BrokerNames brokers,
             String clientAddress,
             TableScans scans,
-            AccessControl access) {
+            AccessControl access,
+            Runnable backedUp) {
         Map<Integer, RequestHandler> handlers = new HashMap<>();
         handlers.putAll(commitsAndReads(store, brokers, scans));
+        handlers.put(RequestCode.READ_SNAPSHOT, new ReadSnapshotHandler(store, backedUp));
         handlers.putAll(changes(store, brokers, scans));
         handlers.putAll(history(store, brokers, scans, access));
         handlers.putAll(guardedCommits(store, brokers));
@@ -92,8 +94,7 @@ public final class RequestHandlers {
                 entry(RequestCode.QUERY_OFFSETS, new QueryOffsetsHandler(store, brokers)),
                 entry(RequestCode.LIST_GROUPS, new ListGroupsHandler(scans)),
                 entry(RequestCode.DESCRIBE_GROUP, new DescribeGroupHandler(scans)),
-                entry(RequestCode.LIST_OFFSETS, new ListOffsetsHandler(scans)),
-                entry(RequestCode.READ_SNAPSHOT, new ReadSnapshotHandler(store)));
+                entry(RequestCode.LIST_OFFSETS, new ListOffsetsHandler(scans)));
     }
 
     /** Returns the handlers for deletes, clones, resets and snapshots, both RocketMQ's requests and Tidemark's. */

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the exported metrics, their documentation, the alerts and the dashboard agree. */
@@ -205,6 +206,24 @@ class MonitoringFilesTest {
                         .replace(", namespace=\"a\"", namespace));
 
         assertThat(promtool(directory, List.of("test", "rules", "test.yml"))).contains("SUCCESS");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "severity=critical, on-call",
+        "group=billing-eu, billing-chat",
+        "group=audit, tickets",
+        "severity=warning, tickets"
+    })
+    @Tag("system")
+    void alertmanagerRoutesByGroupAndSeverity(String label, String receiver) {
+        assumeTrue(new InstalledProgram("amtool").isThere(), "amtool is not on the PATH");
+
+        assertThat(EndedProgram.in(
+                                MONITORING,
+                                List.of("amtool", "config", "routes", "test", "--config.file=alertmanager.yml", label))
+                        .requireSuccess())
+                .isEqualTo(receiver);
     }
 
     private static void assumePromtool() {

@@ -1,6 +1,8 @@
 package io.tidemark.server.handler.admin;
 
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.protocol.AnswerHeader;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.SnapshotPartHeader;
@@ -21,15 +23,22 @@ public final class ReadSnapshotHandler implements RequestHandler {
     private static final int PARTS_MAX = 8;
 
     private final OffsetStore store;
+    private final Runnable backedUp;
     private final ResponsePermits permits = new ResponsePermits(PARTS_MAX, "snapshot parts");
 
-    public ReadSnapshotHandler(OffsetStore store) {
+    public ReadSnapshotHandler(OffsetStore store, Runnable backedUp) {
+        this.backedUp = backedUp;
         this.store = store;
     }
 
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
         ReadSnapshotRequestHeader header = ReadSnapshotRequestHeader.from(request.extFields());
+        if ("true".equals(request.extFields().get(FieldName.BACKED_UP))) {
+            backedUp.run();
+            exchange.succeed(AnswerHeader.success(header.revision()).toFields());
+            return;
+        }
         if (!permits.admit(exchange)) {
             return;
         }
