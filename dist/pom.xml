@@ -31,7 +31,13 @@
             <version>${project.version}</version>
             <scope>provided</scope>
         </dependency>
-        <!-- Goes into plugins/, and is on none of the package's class paths. -->
+        <!-- The plug-ins are on none of the package's class paths. -->
+        <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-rocketmq</artifactId>
+            <version>${project.version}</version>
+            <scope>provided</scope>
+        </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-broker</artifactId>
@@ -118,7 +124,7 @@
                         </goals>
                         <configuration>
                             <includeScope>provided</includeScope>
-                            <excludeArtifactIds>tidemark-broker,rocksdbjni</excludeArtifactIds>
+                            <excludeArtifactIds>tidemark-broker,tidemark-rocketmq,rocksdbjni</excludeArtifactIds>
                             <outputDirectory>${project.build.directory}/lib/server</outputDirectory>
                         </configuration>
                     </execution>

@@ -17,6 +17,7 @@
                 <include>cluster</include>
                 <include>healthcheck</include>
                 <include>server</include>
+                <include>site</include>
                 <include>start-cache</include>
                 <include>tidemark</include>
             </includes>
@@ -28,6 +29,7 @@
             <outputDirectory>bin</outputDirectory>
             <includes>
                 <include>lib/java.sh</include>
+                <include>lib/site/*</include>
                 <include>lib/start-cache.sh</include>
                 <include>lib/*.classlist</include>
                 <include>lib/server.compiler</include>
@@ -45,6 +47,7 @@
                 <include>conf/logback.xml</include>
                 <include>conf/logback-stdout.xml</include>
                 <include>conf/logging.properties</include>
+                <include>conf/monitoring/alertmanager.yml</include>
                 <include>conf/monitoring/prometheus.yml</include>
                 <include>conf/systemd/**</include>
                 <include>charts/**</include>
@@ -88,6 +91,12 @@
         <file>
             <source>../broker/target/tidemark-broker-${project.version}.jar</source>
             <outputDirectory>plugins</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <!-- Apart, because images copy all of plugins/ into a broker. -->
+        <file>
+            <source>../rocketmq/target/tidemark-rocketmq-${project.version}.jar</source>
+            <outputDirectory>consumer</outputDirectory>
             <fileMode>0644</fileMode>
         </file>
         <file>

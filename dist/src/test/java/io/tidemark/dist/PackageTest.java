@@ -209,6 +209,7 @@ class PackageTest {
         Set<String> inside = new TreeSet<>(jars(unpacked.resolve("lib")));
         inside.addAll(jars(unpacked.resolve("lib").resolve("server")));
         inside.addAll(jars(unpacked.resolve("plugins")));
+        inside.addAll(jars(unpacked.resolve("consumer")));
         assertThat(named).isEqualTo(inside);
     }
 

@@ -54,4 +54,14 @@ class ReadmeTest {
                 .filter(figures -> !figures.isEmpty())
                 .toList();
     }
+
+    @Test
+    void translatedGuideHasTheSameCommandsAndFigures() throws IOException {
+        MarkdownPage guide = MarkdownPage.read(TREE.resolve("docs/get-started.md"));
+        MarkdownPage translation = MarkdownPage.read(TREE.resolve("docs/get-started.zh-CN.md"));
+
+        assertThat(translation.commands()).isNotEmpty().isEqualTo(guide.commands());
+        assertThat(translation.codeSpans()).containsExactlyInAnyOrderElementsOf(guide.codeSpans());
+        assertThat(translation.figures()).containsExactlyInAnyOrderElementsOf(guide.figures());
+    }
 }

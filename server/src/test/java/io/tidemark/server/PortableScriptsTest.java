@@ -45,6 +45,8 @@ class PortableScriptsTest {
                 "server",
                 "tidemark",
                 "start-cache",
+                "site",
+                "lib/site/authority.sh",
                 "lib/start-cache.sh",
                 "lib/java.sh",
                 "lib/toolchain.sh"

@@ -60,11 +60,16 @@ public final class Stage implements AutoCloseable {
     /** As {@link #start(int, Distribution, Map)}, with the nodes of the given build. */
     public void start(Build nodes, int tidemarkNodes, Distribution release, Map<String, String> settings)
             throws IOException {
-        Installation installation = new Installation(directory.resolve("namesrv"), release, JavaRuntime.current());
-        nameServer = own(new NameServer(installation, remoting, settings));
+        launchNameServer(release, settings);
         tidemark = own(new Tidemark(directory.resolve("tidemark"), nodes, tidemarkNodes, remoting));
         nameServer().awaitStarted();
         tidemark().cluster().awaitAllFollow();
+    }
+
+    /** Starts only a name server, without waiting for it. */
+    public void launchNameServer(Distribution release, Map<String, String> settings) throws IOException {
+        Installation installation = new Installation(directory.resolve("namesrv"), release, JavaRuntime.current());
+        nameServer = own(new NameServer(installation, remoting, settings));
     }
 
     /** Starts a second Tidemark cluster, of one node, and waits for it. */

@@ -39,8 +39,7 @@ class SecurityGuideTest {
 
     @Test
     void documentedCommandsAndSettingsServeATlsClient() throws Exception {
-        String unused = new Guide("operating/secure.md").runCommands(directory);
-        Path files = directory.resolve("tidemark-tls");
+        Path files = directory;
         assertThat(TLS_GUIDE.runCommands(files)).contains("n1.crt: OK", "billing.crt: OK");
         // Otherwise an application could impersonate a node to RocketMQ clients, which do not verify host names.
         assertThat(PemFile.read(files.resolve("billing.crt"))

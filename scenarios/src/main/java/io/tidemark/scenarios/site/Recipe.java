@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.secure;
+package io.tidemark.scenarios.site;
 
 import io.tidemark.failover.report.Machine;
 import java.io.IOException;
@@ -9,7 +9,7 @@ import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A page under {@code docs/operating}, whose code blocks are taken in order. Owned by one thread. */
+/** A page under {@code docs}, whose code blocks are taken in order. Owned by one thread. */
 final class Recipe {
 
     private static final Pattern BLOCK = Pattern.compile("```\\w*\n(.*?)```", Pattern.DOTALL);
@@ -20,8 +20,11 @@ final class Recipe {
 
     Recipe(String name) throws IOException {
         this.name = name;
-        this.text = Files.readString(Machine.tree().resolve("docs/operating").resolve(name));
-        BLOCK.matcher(text).results().forEach(block -> blocks.add(block.group(1)));
+        this.text = Files.readString(Machine.tree().resolve("docs").resolve(name));
+        BLOCK.matcher(text)
+                .results()
+                .filter(block -> !block.group().startsWith("```mermaid"))
+                .forEach(block -> blocks.add(block.group(1)));
     }
 
     /** Takes the next block, which must contain {@code expected}, so that no block runs on the wrong host. */

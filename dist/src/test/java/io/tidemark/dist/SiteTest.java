@@ -1,0 +1,139 @@
+package io.tidemark.dist;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.failover.cluster.EndedProgram;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code bin/site} and its script for brokers. The scenario site-systemd runs the other scripts. */
+class SiteTest {
+    private static final String INSTALL = "site/brokers/install mq mq/conf/broker.conf --user $(id -u)";
+
+    @TempDir
+    static Path directory;
+
+    private final Path conf = directory.resolve("mq/conf/broker.conf");
+
+    @BeforeAll
+    static void writeSite() {
+        run("tar -xzf '" + System.getProperty("tidemark.package") + "' --strip-components=1");
+        run("bin/site site --nodes 10.0.0.1 --brokers 'broker-a,eu-*'");
+    }
+
+    @BeforeEach
+    void installRocketMq() {
+        run(
+                "rm -rf mq; mkdir -p mq/{lib,conf}; touch mq/lib/rocketmq-broker-5.jar; echo brokerName=eu-1 >mq/conf/broker.conf");
+    }
+
+    @Test
+    void laterRunAddsToTheSiteAndKeepsEveryKey() {
+        run(
+                "cp -a site more; bin/site more --nodes 10.0.0.1,tm2.example.com --brokers broker-b --accounts alice --renew");
+
+        assertThat(
+                        run("for file in site/authority/*.{key,secret,crt}; do cmp -s $file more/${file#*/} || basename $file; done")
+                                .lines())
+                .containsExactly("n1.crt", "raft-n1.crt");
+        assertThat(run("cat more/n1/{n1,accounts}.conf"))
+                .contains(
+                        "members=n1=10.0.0.1:7912,n2=tm2.example.com:7912",
+                        "alice.*@*=ADMIN",
+                        "brokers=broker-a,eu-*,broker-b");
+        assertThat(run("openssl verify -CAfile site/n1/ca.crt -verify_hostname tm2.example.com more/n2/n2.crt"))
+                .endsWith("OK");
+        assertThat(run("find more -perm -004 -o -name '*ca.key' ! -path '*/authority/*'"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        new --nodes 10.0.0.1:7911 --brokers a | without a port
+        new --nodes 10.0.0.256 --brokers a    | 10.0.0.256
+        new --nodes a b --brokers a           | with commas
+        new --nodes a                         | needs --nodes and --brokers
+        new --nodes a --brokers "a;b"         | a brokerName
+        site --accounts monitor               | not for people
+        site --port 8000                      | already has the port 7911
+        docs --nodes a --brokers a            | is not empty
+        """)
+    void mistakeIsNamedBeforeAnythingIsWritten(String arguments, String message) {
+        assertThat(run("! bin/site " + arguments)).contains(message);
+        assertThat(directory.resolve("new")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "brokerName = broker-a",
+                "brokerName=broker-a\r\nbrokerId=0\r\n",
+                "# \u00d6\u00f7\nbrokerName: eu-1\na=b\\"
+            })
+    void brokersSettingsStayIntactAndUndoRestoresEveryByte(String text) throws IOException {
+        Files.writeString(conf, text, ISO_8859_1);
+        Properties before = settings();
+        String files = run("find mq | sort");
+
+        run(INSTALL);
+        assertThat(settings()).containsAllEntriesOf(before).containsEntry("tidemarkMode", "observe");
+        run(INSTALL + " --mode full; " + INSTALL);
+        assertThat(settings()).containsEntry("tidemarkMode", "full");
+        assertThat(conf).content(ISO_8859_1).containsOnlyOnce("tidemarkServers=10.0.0.1:7911");
+
+        run(INSTALL + " --undo");
+        assertThat(conf).content(ISO_8859_1).isEqualTo(text);
+        assertThat(run("find mq | sort")).isEqualTo(files);
+    }
+
+    @Test
+    void earlierInstallationKeepsItsModeAndLosesItsJar() throws IOException {
+        Files.writeString(conf, "tidemarkServers=a:1,\\\n  b:1\nbrokerName=broker-a\ntidemarkStrict=true\n");
+
+        run("touch mq/lib/tidemark-broker-0.1.jar; " + INSTALL);
+
+        assertThat(settings())
+                .containsEntry("tidemarkMode", "full")
+                .containsKey("tidemarkStrict")
+                .doesNotContainKey("b");
+        assertThat(run("ls mq/lib")).containsOnlyOnce("tidemark").doesNotContain("-0.1.jar");
+    }
+
+    @Test
+    void undoLeavesTheJarToAnotherBrokerInTheSameDirectory() {
+        run("cp mq/conf/{broker,slave}.conf; " + INSTALL + "; " + INSTALL.replace("broker.conf", "slave.conf"));
+
+        assertThat(run(INSTALL + " --undo; ls mq/lib mq/conf/tidemark"))
+                .contains("slave.conf", "tidemark-broker", "secret");
+    }
+
+    @Test
+    void brokerThatTheAccountLacksIsRejected() throws IOException {
+        Files.writeString(conf, "brokerName=broker-z");
+
+        assertThat(run("! " + INSTALL)).contains("broker-z", "bin/site --brokers");
+        assertThat(conf).hasContent("brokerName=broker-z");
+    }
+
+    private Properties settings() throws IOException {
+        Properties settings = new Properties();
+        settings.load(new StringReader(Files.readString(conf, ISO_8859_1)));
+        return settings;
+    }
+
+    private static String run(String commands) {
+        return EndedProgram.in(directory, List.of("bash", "-ec", commands)).requireSuccess();
+    }
+}

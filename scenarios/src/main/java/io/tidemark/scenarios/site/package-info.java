@@ -1,0 +1,5 @@
+/** The scenarios that install a site from the package, on hosts with systemd. */
+@NullMarked
+package io.tidemark.scenarios.site;
+
+import org.jspecify.annotations.NullMarked;
