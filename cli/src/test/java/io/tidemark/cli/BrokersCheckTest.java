@@ -126,7 +126,7 @@ class BrokersCheckTest {
         node.serves(RequestCode.RETIRE_MEMBERS, request -> new byte[0]);
         assertThat(command("retire b").out()).contains("s:1");
         assertThat(node.requests(RequestCode.RETIRE_MEMBERS)).isZero();
-        assertThat(command("retire b --execute").err()).contains("Retired 1 member of b.");
+        assertThat(command("retire b --execute").err()).contains("Retired 1 replica of b.");
         assertThat(node.requests(RequestCode.RETIRE_MEMBERS)).isOne();
     }
 

@@ -505,7 +505,7 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
-     * Returns the verdicts with the node's report on them, as the JSON of docs/reference/verdict-protocol.md in UTF-8. A node before 0.6.0
+     * Returns the verdicts with the node's report on them, as the JSON of docs/internals/verdict-protocol.md in UTF-8. A node before 0.6.0
      * leaves the report out.
      */
     public byte[] reportOnBrokers(boolean withFailovers) throws TidemarkException {

@@ -33,7 +33,7 @@ class ReadmeTest {
     void translationLinksToTheSamePages() {
         assertThat(english.links().get(0)).isEqualTo("README.zh-CN.md");
         assertThat(chinese.links().get(0)).isEqualTo("README.md");
-        assertThat(chinese.links().stream().skip(1))
+        assertThat(chinese.links().stream().skip(1).map(link -> link.replace(".zh-CN", "")))
                 .isEqualTo(english.links().stream().skip(1).toList());
     }
 

@@ -30,11 +30,11 @@ public enum Gap {
             "With transRocksDBEnable, the progress of transaction checks stays in the broker, so they repeat as on stock.",
             "Use the default transaction store where repeats matter."),
     ROCKSDB_QUEUES(
-            "A crash can drop messages from a DLedger member's queues, and the plug-in does not repair queues in RocksDB.",
+            "A crash can drop messages from a DLedger replica's queues, and the plug-in does not repair queues in RocksDB.",
             "Use the default queue files, or check the verdict after each crash."),
     REUSED_OFFSETS(
-            "A DLedger leader has given new messages offsets that were in use, so this member cannot deliver them.",
-            "Repair damaged members, delete a topic on all members, and send those messages again."),
+            "A DLedger leader has given new messages offsets that were in use, so this replica cannot deliver them.",
+            "Repair damaged replicas, delete a topic on all replicas, and send those messages again."),
     LOCAL_PROXY(
             "A proxy in local mode bypasses the plug-in, so its consumers can repeat or skip messages just after a takeover.",
             "Run the proxy in cluster mode."),

@@ -154,7 +154,7 @@ public final class MemberReporter {
             logOnce(e);
         } catch (RuntimeException e) {
             if (logged.add("internal")) {
-                logger.error("cannot build this member's report, so the verdict is UNKNOWN; retrying", e);
+                logger.error("cannot build this replica's report, so the verdict is UNKNOWN; retrying", e);
             }
         }
     }
@@ -178,7 +178,7 @@ public final class MemberReporter {
         hasCoverageFailed = true;
         if (!hasLoggedCoverage) {
             hasLoggedCoverage = true;
-            logger.error("cannot find the exceptions to this member's verdict; this is logged only once", cause);
+            logger.error("cannot find the exceptions to this replica's verdict; this is logged only once", cause);
         }
     }
 
@@ -205,7 +205,7 @@ public final class MemberReporter {
     private void logOnce(IOException failure) {
         String kind = failure instanceof RejectedException ? ((RejectedException) failure).errorKind() : "";
         if (logged.add(kind)) {
-            String message = "'tidemark brokers check' gets no reports from this member: " + failure.getMessage();
+            String message = "'tidemark brokers check' gets no reports from this replica: " + failure.getMessage();
             if (kind.equals("NO_SPACE") || kind.equals("INVALID_FIELD")) {
                 logger.warn(message);
             } else {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** One member's report, as described in docs/reference/verdict-protocol.md. Immutable. */
+/** One member's report, as described in docs/internals/verdict-protocol.md. Immutable. */
 public final class MemberReport {
     /** The most peers, and the most groups, in a report. */
     public static final int ELEMENTS_MAX = 16;

@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "retire",
         description = {
-            "Removes a broker's stopped and vanished members from its verdict, or a broker without the plug-in from the list.",
-            "Use it after you have removed a slave for good. It changes no offset, and a member that returns counts again."
+            "Removes a broker's stopped and vanished replicas from its verdict, or a broker without the plug-in from the list.",
+            "Use it after you have removed a slave for good. It changes no offset, and a replica that returns counts again."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark brokers retire broker-a --execute")
@@ -68,13 +68,13 @@ final class BrokersRetireCommand implements Callable<Integer> {
                     .toList();
             VerdictRows.printMembers(terminal, plans.output(), left);
             if (left.isEmpty()) {
-                terminal.say(
-                        name + " has no stopped or vanished member. A member vanishes up to 30 s after it has failed.");
+                terminal.say(name
+                        + " has no stopped or vanished replica. A replica vanishes up to 30 s after it has failed.");
             }
             // Also sent for an empty plan, because another node may have missed an earlier request.
             if (plans.approves(terminal)) {
                 client.operation(reason.text()).retireBrokerMembers(name);
-                terminal.say("Retired " + ChangePlan.count(left.size(), "member") + " of " + name + ".");
+                terminal.say("Retired " + ChangePlan.count(left.size(), "replica") + " of " + name + ".");
             }
         }
         return ExitCode.DONE;

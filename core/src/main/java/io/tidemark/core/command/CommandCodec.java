@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * <p>Magic, version, type and the trailing checksum keep their places in every version, so that an older node can
- * distinguish a newer entry from a corrupt one. {@code docs/reference/log-format.md} has an annotated example.
+ * distinguish a newer entry from a corrupt one. {@code docs/internals/log-format.md} has an annotated example.
  */
 public final class CommandCodec {
 

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The record of which process may write a broker's positions as that broker's master. See
- * {@code docs/reference/broker-protocol.md}.
+ * {@code docs/internals/broker-protocol.md}.
  *
  * @param broker the broker's name in the table; "" for the default broker
  * @param token the revision of the entry that created the claim

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * A broker's note, or the reason of its event: {@code kind: sentence (key=value ...)}. This is the only parser of those texts, which
- * docs/reference/verdict-protocol.md describes.
+ * docs/internals/verdict-protocol.md describes.
  *
  * @param kind "" if the text names none
  */

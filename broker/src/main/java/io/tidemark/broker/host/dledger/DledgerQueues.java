@@ -88,7 +88,7 @@ public final class DledgerQueues {
     private void fail(Throwable cause) {
         if (failure == null) {
             failure = cause;
-            logger.error("cannot repair or check the queues, so this member counts as damaged", cause);
+            logger.error("cannot repair or check the queues, so this replica counts as damaged", cause);
         }
     }
 
@@ -133,7 +133,7 @@ public final class DledgerQueues {
                 "damaged-queues",
                 failure != null
                         ? "The plug-in cannot repair or check the queues (" + failure + ")."
-                        : "The queues lack messages of the log, which the member skips as leader. Topics: "
+                        : "The queues lack messages of the log, which the replica skips as leader. Topics: "
                                 + String.join(", ", check.damagedTopics()) + ".",
                 "Before it leads: stop it, delete consumequeue and abort from its store, and start it once with"
                         + " recheckReputOffsetFromCq=true. Read docs/operating/dledger.md first.");

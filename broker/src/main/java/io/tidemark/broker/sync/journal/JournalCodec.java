@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.zip.CRC32;
 
 /**
- * The codec of one standby file, whose layout is in docs/reference/standby-file.md. Each record's checksum also covers all earlier
+ * The codec of one standby file, whose layout is in docs/internals/standby-file.md. Each record's checksum also covers all earlier
  * records, so a reader accepts only a prefix of a file that one writer has made. Not thread-safe.
  */
 final class JournalCodec {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a queue report that older plug-ins do not send. It is encoded as the name of the report's first topic, so
- * older nodes accept and relay it. The layout is in docs/reference/broker-protocol.md.
+ * older nodes accept and relay it. The layout is in docs/internals/broker-protocol.md.
  *
  * @param truncated whether the broker left out groups or rows. Otherwise, the values of those that are absent are 0
  * @param readable the number of readable queues of each topic that also has unreadable queues in the report

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The binary body of {@code REPORT_QUEUES}: a broker's queues, and its positions that have lag. The layout is in
- * docs/reference/broker-protocol.md. Names are not validated, because they serve only as lookup keys.
+ * docs/internals/broker-protocol.md. Names are not validated, because they serve only as lookup keys.
  *
  * @param truncated whether the broker left out topics or rows to stay within the limits
  * @param topics each topic's queues, in ascending order of queue id

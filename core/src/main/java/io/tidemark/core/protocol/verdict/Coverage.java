@@ -54,7 +54,7 @@ public final class Coverage {
                 "old-plugin",
                 "With the 0.4.0 jar, a failover can repeat " + progress
                         + ", and a consumer that survives it can skip messages. That jar reports no other exceptions.",
-                "Install the current jar on each member.");
+                "Install the current jar on each replica.");
     }
 
     private static Uncovered withoutGroups(String kind, String description, String remedy) {

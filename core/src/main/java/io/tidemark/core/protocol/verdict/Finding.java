@@ -27,7 +27,7 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
     /** Returns a member's own forecast. */
     static Finding of(MemberReport report) {
         MemberReport.Forecast forecast = report.forecast();
-        String subject = (forecast.isOfMaster() ? "Master " : forecast.role().equals("slave") ? "Slave " : "Member ")
+        String subject = (forecast.isOfMaster() ? "Master " : forecast.role().equals("slave") ? "Slave " : "Replica ")
                 + report.address();
         return new Finding(
                 forecast.outcome(),
@@ -40,7 +40,7 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
         return new Finding(
                 Verdict.UNPROTECTED,
                 BrokerCheck.NOT_COVERED,
-                "The name server knows this broker, but none of its members reports to Tidemark.",
+                "The name server knows this broker, but none of its replicas reports to Tidemark.",
                 CHECK_PLUGIN + " To leave it out on purpose, run 'tidemark brokers retire " + broker + "'.");
     }
 
@@ -48,7 +48,7 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
         return unknown(
                 "no-reports",
                 "Master " + master
-                        + " is attached, but no member reports: the plug-in is 0.3.0 or older, or this node has just started.",
+                        + " is attached, but no replica reports: the plug-in is 0.3.0 or older, or this node has just started.",
                 "Upgrade the tidemark-broker jar, on the slaves first.");
     }
 
@@ -101,7 +101,7 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
     static Finding left(String broker, String member, boolean cleanly) {
         return unknown(
                 cleanly ? "stopped" : "vanished",
-                "Member " + member + (cleanly ? " has been stopped." : " has vanished."),
+                "Replica " + member + (cleanly ? " has been stopped." : " has vanished."),
                 "Start it again. If it is gone for good, run 'tidemark brokers retire " + broker + "'.");
     }
 

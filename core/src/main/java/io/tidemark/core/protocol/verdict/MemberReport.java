@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of {@code REPORT_MEMBER}: one master's or slave's state. docs/reference/verdict-protocol.md has the layout.
+ * The body of {@code REPORT_MEMBER}: one master's or slave's state. docs/internals/verdict-protocol.md has the layout.
  *
  * @param address the address at which clients reach the member; identifies it within its broker
  * @param session a random number that identifies the process
