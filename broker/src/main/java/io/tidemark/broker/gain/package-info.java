@@ -2,4 +2,4 @@
 @NullMarked
 package io.tidemark.broker.gain;
 
-import org.jspecify.annotations.NullMarked;
+import io.tidemark.broker.NullMarked;
