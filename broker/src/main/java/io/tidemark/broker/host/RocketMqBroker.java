@@ -265,6 +265,11 @@ final class RocketMqBroker implements Broker {
     }
 
     @Override
+    public long deliveries(long delayed) {
+        return ownWrites.deliveries(delayed);
+    }
+
+    @Override
     public boolean pops(String group) {
         return ownWrites.pops(group);
     }

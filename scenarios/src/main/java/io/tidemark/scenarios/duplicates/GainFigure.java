@@ -13,6 +13,7 @@ import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.run.VerdictWatch;
+import io.tidemark.scenarios.traffic.Consumer;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
@@ -52,6 +53,10 @@ public record GainFigure(String name, Workload workload, Protocol protocol, bool
         Broker master = deployment.repair();
         Traffic traffic = deployment.traffic();
         traffic.start();
+        // Each group of a topic gets a delayed message again.
+        List<Traffic> groups = workload == Workload.DELAYED
+                ? List.of(traffic, secondGroup(side, traffic, deployment))
+                : List.of(traffic);
         VerdictWatch verdicts = new VerdictWatch(stage.tidemark(), master.name());
         verdicts.await("the pair observes", verdict -> verdict.kind().equals("observing"));
 
@@ -62,14 +67,20 @@ public record GainFigure(String name, Workload workload, Protocol protocol, bool
         Repeats forecast = Objects.requireNonNull(report(stage).brokers().get(0).running());
         deployment.fault().inject(master, traffic);
         traffic.producer().stop();
-        Tally before = Tally.of(List.of(), traffic.consumer().journal().consumed());
+        long repeated = 0;
+        for (Traffic group : groups) {
+            repeated -=
+                    Tally.of(List.of(), group.consumer().journal().consumed()).duplicates();
+        }
         Broker successor = deployment.recover();
         if (restarts) {
             traffic.consumer().start();
         }
         traffic.drain(successor);
         long reported = avoided(stage);
-        long repeated = traffic.drain(successor).since(before).duplicates();
+        for (Traffic group : groups) {
+            repeated += group.drain(successor).duplicates();
+        }
 
         stage.report()
                 .require(
@@ -87,6 +98,23 @@ public record GainFigure(String name, Workload workload, Protocol protocol, bool
                 "the figures after the node's restart",
                 () -> report(stage).brokers().get(0).periodMillis() > period,
                 true);
+    }
+
+    private static Traffic secondGroup(Side side, Traffic first, Deployment deployment) throws Exception {
+        for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
+            deployment.repair().admin().pull(first.topic(), "audit", queueId, 0, 1, true);
+        }
+        Consumer consumer = side.stage()
+                .own(new Consumer(
+                        side.directory().resolve("audit"),
+                        Protocol.PULL,
+                        side.stage().nameServer().address(),
+                        first.topic(),
+                        "audit"));
+        consumer.start();
+        // The slave must see its offsets move.
+        Instant unused = deployment.awaitSave();
+        return new Traffic(first.topic(), "audit", first.producer(), consumer);
     }
 
     /** Returns the repeats that the report gives for the latest failover, whose consumers have started. */

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.progress;
 
+import io.tidemark.broker.gain.Readers;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.Role;
@@ -29,6 +30,7 @@ public final class OwnWrites implements CommitLogDispatcher {
     private static final Pattern CHECKPOINT = Pattern.compile("(?:[^@]*@){3}([^@]*)@.*");
 
     private final Broker broker;
+    private final Readers readers = new Readers(System.nanoTime());
     private final Map<String, Long> poppedNanos = new ConcurrentHashMap<>();
 
     // The following fields are guarded by this.
@@ -62,7 +64,11 @@ public final class OwnWrites implements CommitLogDispatcher {
         String topic = message.getTopic();
         String id = message.getUniqKey();
         Map<String, String> properties = message.getPropertiesMap();
-        if (topic.regionMatches(true, 0, "rmq_sys_", 0, "rmq_sys_".length()) && !topic.equals(HALF_TOPIC)) {
+        String target = properties != null && isScheduled(topic, properties) ? properties.get("REAL_TOPIC") : null;
+        if (target != null && !isSystem(target)) {
+            readers.scheduled(target);
+        }
+        if (isSystem(topic) && !topic.equals(HALF_TOPIC)) {
             Matcher checkpoint = id != null && id.endsWith("@ck") ? CHECKPOINT.matcher(id) : null;
             if (checkpoint != null && checkpoint.matches()) {
                 poppedNanos.put(checkpoint.group(1), System.nanoTime());
@@ -70,6 +76,16 @@ public final class OwnWrites implements CommitLogDispatcher {
         } else if (isSlave && properties != null && !topic.equals(DelayLevels.TOPIC)) {
             count(topic, properties);
         }
+    }
+
+    private static boolean isSystem(String topic) {
+        return topic.regionMatches(true, 0, "rmq_sys_", 0, "rmq_sys_".length());
+    }
+
+    private static boolean isScheduled(String topic, Map<String, String> properties) {
+        return topic.equals(DelayLevels.TOPIC)
+                || topic.equals("rmq_sys_wheel_timer")
+                || (topic.equals(HALF_TOPIC) && properties.containsKey("TRANSACTION_CHECK_TIMES"));
     }
 
     /** A retry or a dead letter inherits the properties of its message. */
@@ -90,6 +106,7 @@ public final class OwnWrites implements CommitLogDispatcher {
         long now = System.nanoTime();
         if (now - polledNanos >= POLL_NANOS) {
             polledNanos = now;
+            readers.follow(broker.offsets().rows(), now);
             poppedNanos.values().removeIf(popped -> now - popped >= POPS_NANOS);
             if (isSlave) {
                 dropCopied(broker.ownServices().stream()
@@ -113,11 +130,17 @@ public final class OwnWrites implements CommitLogDispatcher {
     public synchronized long uncopied() {
         // A commit can answer a check from before the copy, and a check can end in a rollback. Neither repeats.
         return retries.writes
-                + Math.min(checks.writes, commits.writes)
-                + timersByDueTime.values().stream().mapToLong(Long::longValue).sum();
+                + deliveries(Math.min(checks.writes, commits.writes)
+                        + timersByDueTime.values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum());
     }
 
     public boolean pops(String group) {
         return poppedNanos.containsKey(group);
+    }
+
+    public long deliveries(long messages) {
+        return readers.deliveries(messages);
     }
 }

@@ -78,7 +78,7 @@ public final class Rehearsal {
         hasCompared = true;
         long saved = broker.files().savedDeliveries();
         long delayed = saved < 0 ? 0 : Math.max(0, evidence.lineage.delays.leadOver(DelayOffsets.NONE) - saved);
-        count.addOwn(delayed, risk != null);
+        count.addOwn(broker.deliveries(delayed), risk != null);
         Comparison comparison = new Comparison(evidence, witness);
         for (Row row : stored) {
             boolean isStorable = !skippedGroups.contains(RowNames.group(row.key()));

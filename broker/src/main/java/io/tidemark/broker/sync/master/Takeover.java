@@ -86,7 +86,8 @@ final class Takeover {
         Notice objection = merge.objection != null ? merge.objection : evidence.objection();
         return delayed -> {
             boolean kept = merge.objection != null || delays.hasDeclined();
-            long repeats = delayed + (late || delays.hasDeclined() ? 0 : store.broker.ownRepeats());
+            long repeats =
+                    store.broker.deliveries(delayed) + (late || delays.hasDeclined() ? 0 : store.broker.ownRepeats());
             if (!facts.isEmpty()) {
                 notices.record(
                         "takeover",
@@ -103,7 +104,7 @@ final class Takeover {
         DelayOffsets proven = late ? DelayOffsets.NONE : evidence.delaysToTake();
         long own = !late && evidence.log == Evidence.Log.SAME && evidence.isTrusted() ? store.broker.ownRepeats() : 0;
         return loaded -> {
-            long repeats = own + (loaded == null ? 0 : proven.leadOver(loaded));
+            long repeats = own + (loaded == null ? 0 : store.broker.deliveries(proven.leadOver(loaded)));
             String text = evidence.log == Evidence.Log.SAME && !evidence.isTrusted()
                     ? "cannot tell what tidemarkMode=full would have saved, because the broker's offsets were replaced since it last saved them with the plug-in"
                     : "tidemarkMode=full would have saved " + repeats + " repeated messages of the broker's own";

@@ -42,6 +42,11 @@ public interface Broker {
         return false;
     }
 
+    /** Returns how often groups receive so many delayed messages. */
+    default long deliveries(long delayed) {
+        return delayed;
+    }
+
     /** Returns how many timer messages, POP retries and commits a stock slave would write again, as of this broker's last moment as one. */
     default long ownRepeats() {
         return 0;
