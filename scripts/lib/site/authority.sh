@@ -3,22 +3,31 @@
 
 readonly certificate_days=365 ca_days=3650
 
-# Prints a list that a person may have edited, without blank lines, outer spaces and carriage returns.
+# Prints a list that a person may have edited, without comments, blank lines and outer spaces.
 lines() { # FILE
-    tr -d '\r' <"$1" | LC_ALL=C sed $'1s/^\xef\xbb\xbf//' | awk 'NF { $1 = $1; print }'
+    tr '\r' '\n' <"$1" | LC_ALL=C sed $'1s/^\xef\xbb\xbf//; s/#.*//' | awk '{ $1 = $1 } NF && !seen[$0]++'
+}
+
+check_list() { # FILE PATTERN EXAMPLE
+    local line
+    [[ -n $(lines "$1") ]] || die "$1 is empty, expected lines such as '$3'." 2
+    if line=$(lines "$1" | grep -avE "^$2\$"); then die "$1 has '$line', expected lines such as '$3'. Correct or delete that line." 2; fi
 }
 
 add_lines() { # FILE LINES
-    { lines "$1" && printf '%s\n' "$2"; } | awk 'NF && !seen[$0]++' >"$1.new"
-    mv "$1.new" "$1"
+    local line
+    while read -r line; do
+        if [[ -z $line ]] || grep -qxF -- "$line" <<<"$(lines "$1")"; then continue; fi
+        [[ -z $(tail -c 1 "$1") ]] || echo >>"$1"
+        printf '%s\n' "$line" >>"$1"
+    done <<<"$2"
 }
 
 # A removed node's key remains, so that its name is never given to another host.
 add_nodes() { # HOSTS
     local host number=1
-    add_lines authority/nodes ''
     for host in $1; do
-        if cut -d' ' -f2 authority/nodes | grep -qixF "$host"; then continue; fi
+        if lines authority/nodes | cut -d' ' -f2 | grep -qixF "$host"; then continue; fi
         while [[ -e authority/n$number.key ]] || grep -q "^n$number " authority/nodes; do number=$((number + 1)); done
         add_lines authority/nodes "n$number $host"
     done
@@ -55,10 +64,11 @@ open_authority() {
 
 issue() { # CA NAME HOST RENEW
     local kind=DNS
-    if [[ -e authority/$2.crt && $4 == 0 ]]; then return; fi
+    if [[ -e authority/$2.crt && $4 == 0 ]] && grep -qsxF "$3" "authority/$2.host"; then return; fi
     [[ $3 == *[A-Za-z]* ]] || kind=IP
     certify "$2" "subjectAltName=$kind:$3\\nextendedKeyUsage=serverAuth,clientAuth" \
         -CA "authority/$1.crt" -CAkey "authority/$1.key" -days $certificate_days
+    echo "$3" >"authority/$2.host"
 }
 
 account() { # NAME PERMISSION

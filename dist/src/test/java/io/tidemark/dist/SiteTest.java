@@ -127,6 +127,25 @@ class SiteTest {
         assertThat(conf).hasContent("brokerName=broker-z");
     }
 
+    @Test
+    void editedListsMayHaveCommentsAndACorrectedAddress() {
+        run(
+                "cp -a site edited; printf '\\xef\\xbb\\xbf#n2 10.0.0.2\\rn1  10.0.0.9 # moved' >edited/authority/nodes; bin/site edited");
+
+        assertThat(run("grep ^members edited/n1/n1.conf")).isEqualTo("members=n1=10.0.0.9:7912");
+        assertThat(run("openssl verify -CAfile site/n1/ca.crt -verify_ip 10.0.0.9 edited/n1/n1.crt"))
+                .endsWith("OK");
+        assertThat(run("echo alice left >>edited/authority/people; ! bin/site edited"))
+                .contains("people has 'alice left'");
+    }
+
+    @Test
+    void scriptReportsNoSuccessForAWrongFileOrMode() {
+        assertThat(run("! " + INSTALL + " --undo")).contains("no settings of the plug-in");
+        assertThat(run("echo tidemarkMode=obsrve >>mq/conf/broker.conf; ! " + INSTALL))
+                .contains("obsrve, expected");
+    }
+
     private Properties settings() throws IOException {
         Properties settings = new Properties();
         settings.load(new StringReader(Files.readString(conf, ISO_8859_1)));
