@@ -78,7 +78,7 @@ class BrokersCheckTest {
         assertThat(text.out().replaceAll("\\s+", " "))
                 .containsSubsequence(
                         "b: PROTECTED, with 3 things to fix",
-                        "4 with it, plus up to 550 that pull consumers have not committed, not counting the things to fix",
+                        "4 with it, plus currently 550 that pull consumers have not committed, not counting the things to fix",
                         "To fix: =Late. 1,002 groups: a, b\\u001b and 1,000 more.",
                         "Remedy: Commit.",
                         "To fix: POP. On m:1, s:1.",

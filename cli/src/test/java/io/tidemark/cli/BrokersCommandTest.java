@@ -120,7 +120,7 @@ class BrokersCommandTest {
     void forgetShowsItsPlanAndChangesNothingWithoutExecute() {
         node.lists(ATTACHED, DETACHED);
 
-        CommandRun plan = command("forget broker-a");
+        CommandRun plan = command("forget broker-a -o wide");
 
         assertThat(plan.exitCode()).isZero();
         assertThat(plan.rows()).containsExactly(HEADINGS, "broker-a attached 10.0.0.7:10911 3 no 41 12ms 0 0");

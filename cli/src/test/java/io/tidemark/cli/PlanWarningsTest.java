@@ -63,7 +63,14 @@ class PlanWarningsTest {
 
     @Test
     void anImportWarnsOfAnOffsetPastItsQueue() throws IOException {
-        assertThat(imported("\"orders@billing\":{0:5000}").err()).contains("is past the queue's end, 100");
+        assertThat(imported("\"orders@billing\":{0:5000}").err())
+                .contains("is past the queue's end, 100", "skips 30 messages");
+    }
+
+    @Test
+    void anImportNamesAQueueThatItCannotCheckAndAMistypedGroup() throws IOException {
+        assertThat(imported("\"orders@biling\":{7:5}").err())
+                .contains("orders@biling queue 7", "Did you mean the group billing?");
     }
 
     @ParameterizedTest

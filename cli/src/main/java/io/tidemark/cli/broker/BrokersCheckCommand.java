@@ -99,6 +99,9 @@ final class BrokersCheckCommand implements Callable<Integer> {
                             ExitCode.NOT_FOUND, site.report().conclusion())
                     : notFound(name, site);
         }
+        if (allowObserving && areProtected(brokers) && output.forPeople()) {
+            terminal.say("The check has passed. If the replica that you restarted is listed, continue.");
+        }
         return areProtected(brokers) ? ExitCode.DONE : ExitCode.FAILED;
     }
 

@@ -4,6 +4,8 @@ import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.connect.Site;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.FreeText;
+import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.Deletion;
@@ -138,9 +140,11 @@ final class BrokersForgetCommand implements Callable<Integer> {
     }
 
     private void showPlan(BrokerStatus broker) throws IOException {
-        BrokerRows.print(terminal, plans.output(), List.of(broker));
-        terminal.say("This removes the claim of " + name
-                + " and keeps its positions. If the broker was retired or renamed, add --delete-positions.");
+        if (plans.output().format() != OutputFormat.table) {
+            BrokerRows.print(terminal, plans.output(), List.of(broker));
+        }
+        terminal.say("This forgets " + name + ", whose last master was " + new FreeText(broker.owner())
+                + ", and keeps its positions. If the broker was retired or renamed, add --delete-positions.");
         terminal.say(
                 broker.attached()
                         ? name + " is attached, so its master will claim it again at once. To retire the broker,"

@@ -101,9 +101,10 @@ public final class UndoCommand implements Callable<Integer> {
                     .toList());
             AffectedBrokers brokers = AffectedBrokers.read(client, plan);
             brokers.report(terminal, AffectedBrokers.Change.UNDO);
+            QueueBounds bounds = new QueueBounds(client, terminal, brokers, plan);
             plans.show(
                     terminal,
-                    plan,
+                    plan.within(bounds),
                     plan.moves(),
                     List.of(
                             new PlanOptions.Column("written", undo::written),
@@ -114,7 +115,7 @@ public final class UndoCommand implements Callable<Integer> {
                             .filter(undo::movedSince)
                             .map(PlannedMove::key)
                             .toList());
-            QueueBounds.warn(client, terminal, brokers, plan);
+            bounds.warn();
             if (plans.admits(terminal, brokers.objection(), "Nothing")
                     && plans.admits(terminal, incomplete.objection(terminal, shortfall(operation)), "Nothing")
                     && !plan.isEmpty()

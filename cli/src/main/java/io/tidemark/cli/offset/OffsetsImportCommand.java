@@ -9,6 +9,7 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.BatchedCommits;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
@@ -125,8 +126,10 @@ final class OffsetsImportCommand implements Callable<Integer> {
             AffectedBrokers brokers = AffectedBrokers.read(client, plan);
             brokers.report(terminal, reset ? AffectedBrokers.Change.RESET : AffectedBrokers.Change.COMMIT);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
-            plans.show(terminal, plan, reset ? plan.moves() : plan.backwards());
-            QueueBounds.warn(client, terminal, brokers, plan);
+            QueueBounds bounds = new QueueBounds(client, terminal, brokers, plan);
+            plans.show(terminal, plan.within(bounds), reset ? plan.moves() : plan.backwards());
+            bounds.warn();
+            GroupSuggestion.offerForNew(client, terminal, plan);
             boolean approved = plans.admits(terminal, brokers.objection(), "Nothing")
                     && plans.admits(terminal, objection(file, plan), "Nothing")
                     && !plan.isEmpty()

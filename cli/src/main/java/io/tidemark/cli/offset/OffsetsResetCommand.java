@@ -134,9 +134,12 @@ final class OffsetsResetCommand implements Callable<Integer> {
             AffectedBrokers brokers = AffectedBrokers.read(client, plan);
             brokers.report(terminal, AffectedBrokers.Change.RESET);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
-            plans.show(terminal, plan, plan.moves());
             if (target.inQueue().isEmpty()) {
-                QueueBounds.warn(client, terminal, brokers, plan);
+                QueueBounds bounds = new QueueBounds(client, terminal, brokers, plan);
+                plans.show(terminal, plan.within(bounds), plan.moves());
+                bounds.warn();
+            } else {
+                plans.show(terminal, plan, plan.moves());
             }
             String objection = incomplete.objection(
                     terminal, past.map(PastOffsets::shortfall).orElse(""));

@@ -86,9 +86,10 @@ final class OffsetsSetCommand implements Callable<Integer> {
             ChangePlan plan = ChangePlan.of(moves);
             AffectedBrokers brokers = AffectedBrokers.read(client, plan);
             brokers.report(terminal, AffectedBrokers.Change.COMMIT);
-            QueueBounds.warn(client, terminal, brokers, plan);
+            QueueBounds bounds = new QueueBounds(client, terminal, brokers, plan);
+            bounds.warn();
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
-            if (plans.approves(terminal, plan, brokers)) {
+            if (plans.approves(terminal, plan.within(bounds), brokers)) {
                 long revision = client.operation(reason.text()).set(plan.wanted());
                 terminal.say("Committed at revision " + revision + ".");
                 undo.print(revision);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** The changes that a command would make. The plan is based on a read, so it does not reflect later commits. */
@@ -17,7 +18,14 @@ public final class ChangePlan {
     /** Number of positions whose offset does not change, whether or not they are among the moves. */
     private final long unchanged;
 
+    private final ToLongFunction<PlannedMove> messages;
+
     private ChangePlan(List<PlannedMove> moves, long unchanged) {
+        this(moves, unchanged, move -> Objects.requireNonNullElse(move.difference(), 0L));
+    }
+
+    private ChangePlan(List<PlannedMove> moves, long unchanged, ToLongFunction<PlannedMove> messages) {
+        this.messages = messages;
         this.moves = List.copyOf(moves);
         this.unchanged = unchanged;
     }
@@ -32,6 +40,11 @@ public final class ChangePlan {
     public static ChangePlan ofEvery(List<PlannedMove> moves) {
         return new ChangePlan(
                 moves, moves.stream().filter(move -> !move.changes()).count());
+    }
+
+    /** Returns the same plan, which counts only the messages that its queues have. */
+    public ChangePlan within(QueueBounds bounds) {
+        return new ChangePlan(moves, unchanged, bounds::messages);
     }
 
     /** Returns the moves to execute. */
@@ -74,7 +87,7 @@ public final class ChangePlan {
         long skipped = 0;
         long repeated = 0;
         for (PlannedMove move : moves) {
-            long difference = Objects.requireNonNullElse(move.difference(), 0L);
+            long difference = messages.applyAsLong(move);
             skipped += Math.min(Math.max(0, difference), Long.MAX_VALUE - skipped);
             repeated += Math.min(Math.max(0, -difference), Long.MAX_VALUE - repeated);
         }

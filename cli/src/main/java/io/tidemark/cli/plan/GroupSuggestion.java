@@ -12,7 +12,30 @@ import java.util.Optional;
 
 /** Suggests the group or topic that a mistyped name probably means. */
 public final class GroupSuggestion {
+    /** More new rows are a migration, not a slip. */
+    private static final int NEW_ROWS_MAX = 5;
+
     private GroupSuggestion() {}
+
+    /** Prints a suggestion for each row to which a plan adds a position. A failed check never prevents the change. */
+    public static void offerForNew(TidemarkClient client, Terminal terminal, ChangePlan plan) {
+        List<String> rows = plan.moves().stream()
+                .filter(move -> move.from() == null)
+                .map(move -> move.key().row())
+                .distinct()
+                .limit(NEW_ROWS_MAX + 1)
+                .toList();
+        if (rows.size() > NEW_ROWS_MAX) {
+            return;
+        }
+        try {
+            for (String row : rows) {
+                offer(client, terminal, RowKey.group(row), Optional.of(RowKey.topic(row)));
+            }
+        } catch (TidemarkException e) {
+            terminal.say("Could not check the names of the new positions: " + e.getMessage());
+        }
+    }
 
     /** Prints a suggestion if there is no such group or topic of it, but one with a similar name that the account may list. */
     public static void offer(TidemarkClient client, Terminal terminal, String name, Optional<String> topic)

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,14 +23,16 @@ public final class QueueBounds {
 
     private static final int NAMED_MAX = 10;
 
-    private QueueBounds() {}
+    private final Terminal terminal;
+    private final List<PlannedMove> moves;
+    private final Map<PositionKey, PositionLag> queues = new HashMap<>();
 
-    /** Prints the warnings. A check that fails is reported, and never prevents the change. */
-    public static void warn(TidemarkClient client, Terminal terminal, AffectedBrokers brokers, ChangePlan plan) {
-        List<PlannedMove> moves = plan.moves().stream()
+    /** Reads the queues. A read that fails is reported, and never prevents the change. */
+    public QueueBounds(TidemarkClient client, Terminal terminal, AffectedBrokers brokers, ChangePlan plan) {
+        this.terminal = terminal;
+        moves = plan.moves().stream()
                 .filter(move -> move.to() != null && brokers.isAttached(move.key()))
                 .toList();
-        Map<PositionKey, PositionLag> queues = new HashMap<>();
         try {
             for (String group : groups(moves)) {
                 client.lag().group(group).stream()
@@ -39,14 +42,36 @@ public final class QueueBounds {
             }
         } catch (TidemarkException e) {
             terminal.say("Could not check that the offsets are inside their queues: " + e.getMessage());
-            return;
         }
+    }
+
+    /** Returns a move's difference in the messages that its queue has. */
+    long messages(PlannedMove move) {
+        PositionLag queue = queues.get(move.key());
+        Long difference = move.difference();
+        if (queue == null || difference == null) {
+            return Objects.requireNonNullElse(difference, 0L);
+        }
+        long to = move.wanted().offset();
+        return inside(to, queue) - inside(to - difference, queue);
+    }
+
+    private static long inside(long offset, PositionLag queue) {
+        return Math.max(queue.queueStart().orElse(0L), Math.min(offset, end(queue)));
+    }
+
+    /** A report is a few seconds old, so the consumer may already be past the reported end. */
+    private static long end(PositionLag queue) {
+        return Math.max(queue.queueEnd().orElseThrow(), queue.held() ? 0 : queue.offset());
+    }
+
+    public void warn() {
         List<String> warnings = new ArrayList<>();
-        long unchecked = 0;
+        List<PositionKey> unchecked = new ArrayList<>();
         for (PlannedMove move : moves) {
             PositionLag queue = queues.get(move.key());
             if (queue == null) {
-                unchecked++;
+                unchecked.add(move.key());
             } else {
                 warning(move.wanted(), queue).ifPresent(warnings::add);
             }
@@ -63,9 +88,10 @@ public final class QueueBounds {
             terminal.say("Running consumers have read " + ChangePlan.count(repeats, "message")
                     + " after the new offsets that they have not committed. They get those again, too.");
         }
-        if (unchecked > 0) {
+        if (!unchecked.isEmpty()) {
             terminal.say("Not checked against the queue's start and end, which are unknown: "
-                    + ChangePlan.count(unchecked, "position") + ".");
+                    + ChangePlan.count(unchecked.size(), "position") + " (" + ChangePlan.names(unchecked, NAMED_MAX)
+                    + ").");
         }
     }
 
@@ -90,8 +116,7 @@ public final class QueueBounds {
     private static Optional<String> warning(Position target, PositionLag queue) {
         String subject = "Warning: offset " + target.offset() + " of " + ChangePlan.name(target.key());
         long start = queue.queueStart().orElse(0L);
-        // A report is a few seconds old, so the consumer may already be past the reported end.
-        long end = Math.max(queue.queueEnd().orElseThrow(), queue.held() ? 0 : queue.offset());
+        long end = end(queue);
         if (target.offset() < start) {
             return Optional.of(subject + " is before the queue's start, " + start
                     + ". The broker has deleted the messages in between.");

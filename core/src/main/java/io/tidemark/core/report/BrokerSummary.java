@@ -45,7 +45,9 @@ public record BrokerSummary(
     static BrokerSummary of(BrokerFacts facts, int fixes) {
         BrokerVerdict verdict = facts.check().verdict();
         BrokerState state = BrokerState.of(facts.check());
-        Stake stake = facts.check().stake();
+        Stake stake = verdict.kind().equals(BrokerCheck.AWAITING_MASTER)
+                ? null
+                : facts.check().stake();
         Repeats restarted = stake == null
                 ? null
                 : new Repeats(
@@ -95,7 +97,7 @@ public record BrokerSummary(
                 .findFirst();
         late.ifPresent(others::remove);
         return late.map(each -> ", plus "
-                                + (each.repeats() > 0 ? "up to " + Words.number(each.repeats()) : "the messages")
+                                + (each.repeats() > 0 ? "currently " + Words.number(each.repeats()) : "the messages")
                                 + " that pull consumers have not committed")
                         .orElse("")
                 + (others.isEmpty() ? "" : ", not counting the things to fix");

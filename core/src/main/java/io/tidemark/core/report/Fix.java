@@ -1,6 +1,7 @@
 package io.tidemark.core.report;
 
 import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import java.util.ArrayList;
@@ -38,8 +39,9 @@ public record Fix(String broker, Urgency urgency, String kind, String problem, S
             fixes.add(new Fix(broker, urgency, verdict.kind(), verdict.cause(), verdict.remedy()));
         }
         verdict.members().stream()
-                .filter(member ->
-                        !BrokerState.of(member).isReady() && !verdict.cause().startsWith(member.cause()))
+                .filter(member -> !BrokerState.of(member).isReady()
+                        && !verdict.kind().equals(BrokerCheck.AWAITING_MASTER)
+                        && !verdict.cause().startsWith(member.cause()))
                 .forEach(member -> fixes.add(new Fix(broker, urgency, member.kind(), member.cause(), member.remedy())));
 
         BrokerListBody.Broker claim = facts.claim();

@@ -35,7 +35,7 @@ public record SiteReport(
         String method) {
     /** How a broker gets the plug-in. */
     public static final String BEGIN =
-            "Copy the tidemark-broker jar into the broker's lib/ directory, add tidemarkServers=HOST:PORT,... and tidemarkMode=observe to its broker.conf, and restart it.";
+            "Run your site's brokers/install on the broker's host, and restart the broker. Without a site, copy the tidemark-broker jar into its lib/ directory, and add tidemarkServers=HOST:PORT,... and tidemarkMode=observe to its broker.conf.";
 
     private static final int GROUPS_MAX = 10;
 
@@ -98,7 +98,7 @@ public record SiteReport(
                 .anyMatch(check -> check.verdict().observing() || BrokerState.of(check) == BrokerState.OBSERVING);
         return new SiteReport(
                 timeMillis,
-                headline(brokers),
+                headline(brokers).replaceFirst("^the state", "The state"),
                 conclusion(brokers, most, isPilot, failovers),
                 brokers,
                 fixes,
@@ -109,7 +109,7 @@ public record SiteReport(
                         .toList(),
                 failovers,
                 leftOut(brokers, retired),
-                "Consumers that keep running repeat only delayed and timer messages, retries, checked transactions and what they read with POP. The figures include the messages that a group's filter leaves out. They omit the commits of the last moment, which repeat with Tidemark too.");
+                "Consumers that keep running repeat only delayed and timer messages, retries, checked transactions and what they read with POP. The figures include the messages that a group's filter leaves out. They omit what consumers have not committed yet, which repeats with Tidemark too: the last pull, or up to 10 s for a lite pull consumer.");
     }
 
     private static long gain(BrokerSummary broker) {
@@ -121,10 +121,14 @@ public record SiteReport(
                 .collect(Collectors.groupingBy(BrokerSummary::state, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(same -> (same.size() == 1
-                                ? same.get(0).broker() + " is "
-                                : Words.count(same.size(), "broker") + " are ")
-                        + same.get(0).state().word().toLowerCase(Locale.ROOT))
+                .map(same -> same.get(0).state() == BrokerState.UNKNOWN
+                        ? "the state of "
+                                + (same.size() == 1 ? same.get(0).broker() : Words.count(same.size(), "broker"))
+                                + " is unknown"
+                        : (same.size() == 1
+                                        ? same.get(0).broker() + " is "
+                                        : Words.count(same.size(), "broker") + " are ")
+                                + same.get(0).state().word().toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(", "));
     }
 
@@ -143,7 +147,7 @@ public record SiteReport(
                     + most.map(broker -> ": " + gainInWords(broker, "repeats")).orElse("") + ".";
         } else if (failovers.rows().stream()
                 .anyMatch(row -> row.failover() != null && row.failover().skips() > 0)) {
-            return "Switch to the full mode: without it, consumers of this site skip messages in a failover.";
+            return "Switch to the full mode, on three nodes: without it, consumers of this site skip messages in a failover.";
         } else if (most.isEmpty()) {
             return "Do not switch yet: no figure is recorded so far.";
         }
@@ -151,12 +155,14 @@ public record SiteReport(
                 .map(BrokerSummary::restarted)
                 .allMatch(each -> each == null
                         || (each.meanGain() < LITTLE_MESSAGES && each.peakWithout() < 10 * LITTLE_MESSAGES));
-        if (isLittle && most.get().periodMillis() < Duration.ofDays(1).toMillis()) {
+        boolean isBrief = most.get().periodMillis() < Duration.ofDays(1).toMillis();
+        if (isLittle && isBrief) {
             return "Do not switch yet: the figures show little gain, but cover only "
                     + Words.duration(most.get().periodMillis()) + " and may miss your busiest hour.";
         }
-        return (isLittle ? "This site gains little: " : "Switch to the full mode: ")
-                + gainInWords(most.get(), "would repeat") + ".";
+        return (isLittle ? "This site gains little: " : "Switch to the full mode, on three nodes: ")
+                + gainInWords(most.get(), "would repeat")
+                + (isBrief ? ", going by only " + Words.duration(most.get().periodMillis()) : "") + ".";
     }
 
     private static String gainInWords(BrokerSummary broker, String verb) {

@@ -57,10 +57,10 @@ class SiteReportTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "UNPROTECTED | 1 | 301 | Switch to the full mode: a failure of a's master would repeat about 300 fewer messages if all consumers restart, and 0 fewer if they keep running.",
+                "UNPROTECTED | 1 | 301 | Switch to the full mode, on three nodes: a failure of a's master would repeat about 300 fewer messages if all consumers restart, and 0 fewer if they keep running, going by only 1h",
                 "UNPROTECTED | 1 | 3 | Do not switch yet: the figures show little gain, but cover only 1h",
                 "UNPROTECTED | 48 | 3 | This site gains little",
-                "UNKNOWN | 48 | 301 | Do not switch yet: a is unknown"
+                "UNKNOWN | 48 | 301 | Do not switch yet: the state of a is unknown"
             })
     void aPilotEndsWithAConclusion(Verdict verdict, long hours, long mean, String conclusion) {
         assertThat(report(observer(verdict, hours, mean)).conclusion()).startsWith(conclusion);

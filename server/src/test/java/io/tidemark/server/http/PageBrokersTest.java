@@ -29,7 +29,7 @@ class PageBrokersTest extends PageInBrowser {
         show("");
 
         browser.awaitText("#headline", "c is unprotected, b is unknown, a is protected");
-        assertThat(browser.text("#verdict-brokers").lines()).containsExactly("3 things to fix");
+        assertThat(browser.text("#verdict-brokers").lines()).containsExactly("3 things to fix now");
         click("#verdict-brokers a");
         browser.awaitText("#fixes", "<b>It\\u202e lags.</b>");
         assertThat(keys("#protection")).containsExactly("c", "b", "a");
@@ -57,7 +57,7 @@ class PageBrokersTest extends PageInBrowser {
         assertThat(browser.text("#protection [data-key=a]")).contains("with 2 things to fix");
         assertThat(browser.text("#protection [data-key=b]")).doesNotContain("to fix");
         assertThat(browser.text("#broker-facts"))
-                .contains("4 with it, plus up to 550 that pull consumers have not committed");
+                .contains("4 with it, plus currently 550 that pull consumers have not committed");
         assertThat(browser.text("#fixes"))
                 .containsSubsequence("Late. 3 groups: <b>g</b> and 2 more.", "Commit.", "POP. On m:1.", "Unset.");
     }

@@ -29,7 +29,7 @@ export function judge(cluster, health, report = noReport("The brokers are loadin
     const links = groups.listing === undefined ? [] : groupLinks(withoutAbandoned(groups.listing));
     const urgent = report.fixes.filter(({urgency}) => urgency !== "ADVICE");
     const brokerLinks = urgent.slice(0, 1).map(({urgency}) =>
-        ({text: `${count(urgent.length, "thing")} to fix`, sign: URGENCIES[urgency], href: hrefOf({view: "brokers"})}));
+        ({text: `${count(urgent.length, "thing")} to fix now`, sign: URGENCIES[urgency], href: hrefOf({view: "brokers"})}));
     const verdict = {...judgeCluster(cluster, health), links, brokerLinks};
     if (verdict.level === "failure" || (verdict.level === "warning" && report.headline === "")) {
         return verdict;
