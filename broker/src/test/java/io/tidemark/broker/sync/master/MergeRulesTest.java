@@ -72,7 +72,7 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:20 same          | 200  | 100    | held unseen   | 100 pending stamp rewound
             SAME      | 2:19               | 100  | 1500   | held          | 1000 pending stamp sent
             SAME      | 2:19               | 100  | 1500   | held unseen   | 1500 pending stamp
-            SHORT     | 2:19               | 100  | 700    | held          | 500 pending own sent
+            SHORT     | 2:19               | 100  | 700    | held          | 500 pending stamp sent
             SHORT     | 2:19               | 700  | 700    | held          | 700 pending own
             UNCLAIMED | 2:19               | 200  | 100    | held          | 200 own sent dropped
             SAME      | 2:20 same          | 100  | 5000   | clone         | 2000 pending stamp sent
