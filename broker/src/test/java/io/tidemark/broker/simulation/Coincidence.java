@@ -22,7 +22,7 @@ enum Coincidence {
     private static final double CHANCE_MIN = 0.001;
 
     private static final String ENDS = "STOP|CRASH|POWER_CUT";
-    private static final String SLAVE_READ = ".* (" + ENDS + ") (PASS )*CONSUME.*";
+    private static final String SLAVE_READ = ".* (" + ENDS + ") (PASS |RESET_IN_TIDEMARK )*CONSUME.*";
     private static final String FAULTS = ENDS + "|PROMOTE|PAUSE|DEPOSE|CUT_OFF|SET_LINK|TIDEMARK_(DOWN|FROZEN)";
 
     /** How many of 100,000 seeds may be of this kind. */

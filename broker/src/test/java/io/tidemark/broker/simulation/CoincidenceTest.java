@@ -36,6 +36,12 @@ class CoincidenceTest {
     }
 
     @Test
+    void aSlaveIsStillReadAfterAResetInTidemark() {
+        assertThat(Coincidence.of(script("STOP, RESET_IN_TIDEMARK, CONSUME, START"), Violation.Kind.UNPROTECTED))
+                .contains(Coincidence.RESET_AMID_FAULTS);
+    }
+
+    @Test
     void aRateAllowsForTheSizeOfTheSample() {
         assertThat(Coincidence.SUCCESSIVE_FAULTS.allows(8, 20_000)).isTrue();
         assertThat(Coincidence.SUCCESSIVE_FAULTS.allows(9, 20_000)).isFalse();
