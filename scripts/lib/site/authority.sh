@@ -5,7 +5,7 @@ readonly certificate_days=365 ca_days=3650
 
 # Prints a list that a person may have edited, without comments, blank lines and outer spaces.
 lines() { # FILE
-    tr '\r' '\n' <"$1" | LC_ALL=C sed $'1s/^\xef\xbb\xbf//; s/#.*//' | awk '{ $1 = $1 } NF && !seen[$0]++'
+    tr '\r' '\n' <"$1" | LC_ALL=C sed $'1s/^\xef\xbb\xbf//; s/#.*//' | awk 'NF { $1 = $1; if (!seen[$0]++) print }'
 }
 
 check_list() { # FILE PATTERN EXAMPLE
