@@ -90,7 +90,8 @@ class IncidentPageTest {
                             .asInt())
                     .isZero();
             browser.awaitText("#bookmarks", "--to-bookmark release");
-            browser.awaitText("#traffic-value", "out 0");
+            // The chart has its points, and leaves the present rates to the figures above it.
+            browser.awaitText("#traffic-value", "\u00a0");
             browser.awaitText("#chart-limits", "The numbered lines are the events below. History begins on");
             String label = browser.text("#events td").split("[.]", 2)[0];
             assertThat(browser.evaluate("return document.getElementById('traffic-chart').dataset.marks")
