@@ -7,12 +7,13 @@ import ch.qos.logback.core.spi.FilterReply;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
 /**
  * Suppresses log lines that a library repeats: each message template of each logger is written only a few times per
- * minute. Configured in {@code conf/logback.xml}. Thread-safe.
+ * minute. JRaft's routine errors become warnings. Configured in {@code conf/logback.xml}. Thread-safe.
  *
  * <p>Logback's own {@code DuplicateMessageFilter} ignores loggers and time: it would suppress a template after five
  * repetitions, including Tidemark's, until the process exits.
@@ -24,6 +25,10 @@ public final class RepeatedLineFilter extends TurboFilter {
 
     /** More templates than a library's loggers have. Beyond this, the oldest is evicted and its count restarts. */
     private static final int TEXTS_MAX = 256;
+
+    /** What JRaft logs as an error when a leader is replaced at once, or a member does not respond yet. Both happen in a good start. */
+    private static final Pattern ROUTINE = Pattern.compile(
+            "Fail to (run ConfigurationChangeDone|add a (learner )?replicator|start replicator|init sending channel|check (replicator|install snapshot) connection)");
 
     private final LongSupplier nanoClock;
     private String loggers = "";
@@ -68,13 +73,17 @@ public final class RepeatedLineFilter extends TurboFilter {
             return FilterReply.NEUTRAL;
         }
         synchronized (repetitions) {
-            return repetitions
-                            .computeIfAbsent(
-                                    logger.getName() + ' ' + text, key -> new Repetition(nanoClock.getAsLong()))
-                            .admits(nanoClock.getAsLong())
-                    ? FilterReply.NEUTRAL
-                    : FilterReply.DENY;
+            if (!repetitions
+                    .computeIfAbsent(logger.getName() + ' ' + text, key -> new Repetition(nanoClock.getAsLong()))
+                    .admits(nanoClock.getAsLong())) {
+                return FilterReply.DENY;
+            }
         }
+        if (level.equals(Level.ERROR) && thrown == null && ROUTINE.matcher(text).lookingAt()) {
+            logger.getLoggerContext().getLogger("jraft").warn(text, values);
+            return FilterReply.DENY;
+        }
+        return FilterReply.NEUTRAL;
     }
 
     /** The number of lines with one template in the current interval. */

@@ -57,6 +57,19 @@ class RepeatedLineFilterTest {
     }
 
     @Test
+    void anEarlyChangeOfLeaderIsOnlyAWarning() {
+        RepeatedLineFilter filter = new RepeatedLineFilter(clock::get);
+        filter.setLoggers("library.");
+        context.addTurboFilter(filter);
+
+        logger("library.Node").error("Fail to run ConfigurationChangeDone, status: {}.", "Leader stepped down");
+        logger("library.Node").error("Fail to write into file");
+
+        assertThat(written.list).map(ILoggingEvent::getLevel).containsExactly(Level.WARN, Level.ERROR);
+        assertThat(lines().get(0)).endsWith("Leader stepped down.");
+    }
+
+    @Test
     void shippedLogConfigurationThrottlesJRaftsRepeats(@TempDir Path logs) throws Exception {
         context.putProperty("logging.path", logs.toString());
         JoranConfigurator configurator = new JoranConfigurator();
