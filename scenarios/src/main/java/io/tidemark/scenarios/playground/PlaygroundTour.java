@@ -105,9 +105,9 @@ public final class PlaygroundTour implements Scenario {
             stage.report().check("1: the overview and the report show the broker and what is at stake", () -> {
                 show("");
                 browser.awaitText("#overview .figures", "Brokers protected\n1 of 1");
-                requireContains(runStep(1), "Covered: 1 of 1 broker");
+                requireContains(runStep(1), "Every broker is protected");
                 show("#view=report");
-                browser.awaitText("#report-conclusion", "1 of 1 broker is protected");
+                browser.awaitText("#report-conclusion", "Every broker is protected");
             });
         }
 
@@ -165,7 +165,7 @@ public final class PlaygroundTour implements Scenario {
                 requireContains(guide(), "Restarting " + SupervisedPair.NAME);
                 awaitStatus(Shop.HEALTHY, "OK");
                 show("#view=brokers");
-                browser.awaitText("#brokers", "1 of 1 protected");
+                browser.awaitText("#protection tbody", "Protected");
             });
             saveScreenshots("brokers");
             show("");

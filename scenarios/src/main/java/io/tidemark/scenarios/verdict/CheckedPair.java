@@ -149,7 +149,10 @@ final class CheckedPair {
             Report.requireEqual("the remedy is empty", verdict.remedy().isEmpty(), isProtected);
             EndedProgram check = brokers("check", "--output=table");
             Report.requireEqual("the exit code after " + check.said(), check.code(), isProtected ? 0 : 1);
-            for (String part : List.of(verdict.verdict().name(), cause, verdict.remedy())) {
+            List<String> parts = verdict.kind().equals("observing")
+                    ? List.of("OBSERVING", "not protected yet", "tidemarkMode=full")
+                    : List.of(verdict.verdict().name(), cause, verdict.remedy());
+            for (String part : parts) {
                 Report.requireEqual(
                         "'" + part + "' is in " + check.said(),
                         check.said().replaceAll("\\s+", " ").contains(part),

@@ -79,7 +79,14 @@ class GroupViewsTest extends PageInBrowser {
                 new Event(6, NOW, "IMPORT", "ops", "10.0.0.7", "migration", 77, 0, 1, List.of(change(0, 5, 90))));
         Bookmark bookmark = new Bookmark("release", "", 5, NOW, "ops", "", 2);
         page.respond(Map.of(
-                "/api/v1/history/", lastPage(Map.of("events", events, "complete", false, "knownSinceMillis", 0)),
+                "/api/v1/history/",
+                        lastPage(Map.of(
+                                "events",
+                                HistoryResources.shown(events, ""),
+                                "complete",
+                                false,
+                                "knownSinceMillis",
+                                0)),
                 "/api/v1/samples/", lastPage(Map.of("samples", List.of(), "complete", false)),
                 "/api/v1/as-of/", lastPage(Map.of("samples", List.of(), "complete", true)),
                 "/api/v1/bookmarks", lastPage(Map.of("bookmarks", List.of(bookmark)))));

@@ -28,7 +28,7 @@ class PageBrokersTest extends PageInBrowser {
 
         show("");
 
-        browser.awaitText("#headline", "c is unprotected, b is unknown, a is protected");
+        browser.awaitText("#headline", "c is unprotected, the state of b is unknown, a is protected");
         assertThat(browser.text("#verdict-brokers").lines()).containsExactly("3 things to fix now");
         click("#verdict-brokers a");
         browser.awaitText("#fixes", "<b>It\\u202e lags.</b>");
