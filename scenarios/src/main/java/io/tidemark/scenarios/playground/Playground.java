@@ -97,8 +97,7 @@ public record Playground(Duration lifetime, PrintWriter out) implements Scenario
                 5. Check that a failover would be protected, and kill the master. The playground restarts it after %12$d s.
                    $ tidemark brokers check --wait 1m
                    $ kill -9 $(cat master.pid)
-                6. Once this terminal names the new master, see the failover. Its consumers kept running, so few repeats were at stake.
-                   The protection returns with the slave.
+                6. Once this terminal names the new master, see the failover. The consumers kept running, so they had little to repeat.
                    $ tidemark brokers report
                    $ tidemark brokers check --wait 2m
                 7. Kill Tidemark's leader, %10$s. Messages keep flowing, and another node leads.

@@ -146,7 +146,7 @@ public final class PlaygroundTour implements Scenario {
             });
             stage.report().check("4: the history has both resets, and the undo brings the backlog back", () -> {
                 String output = runStep(4);
-                requireContains(output, "poison message");
+                find("(poison\\s+message)", output);
                 String undo = find("To undo: (.*)", output);
                 requireContains(shell(undo), "--execute");
                 shell(undo + " --execute");

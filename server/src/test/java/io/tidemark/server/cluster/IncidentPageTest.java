@@ -71,7 +71,7 @@ class IncidentPageTest {
             browser.show(URI.create(page + "#group=billing"));
             await().atMost(ClusterNode.PATIENCE).untilAsserted(() -> {
                 reportStuckQueue(client, token, sequence.incrementAndGet());
-                assertThat(browser.text("#steps")).contains("Consumer billing-1 at 10.0.0.5:41000", "--to-offset 1501");
+                assertThat(browser.text("#steps")).contains("consumer billing-1 at 10.0.0.5:41000", "--to-offset 1501");
             });
 
             call(
