@@ -84,6 +84,25 @@ final class PilotScenario implements Scenario {
             groups.requireDescription("billing", "broker-b has no plug-in");
             Tidemark.awaitValue("the file", () -> Files.exists(observer.store().resolve("tidemark.retired")), true);
         });
+        stage.report().check("a broker that backs out does not become not covered", () -> backOut(stage, groups));
+    }
+
+    private static void backOut(Stage stage, GroupStage groups) throws Exception {
+        Broker leaving = broker(stage, "broker-c", Distribution.V5_5);
+        leaving.start();
+        Tidemark.awaitValue(
+                "the brokers", () -> stage.tidemark().client().checkBrokers().size(), 2);
+        leaving.kill();
+        leaving.installPlugin();
+        leaving.set("tidemarkServers", stage.tidemark().servers());
+        leaving.start();
+        leaving.stop();
+        leaving.removePlugin();
+        leaving.start();
+
+        run(groups, "brokers forget broker-c --execute", 0);
+
+        run(groups, "brokers check --allow-observing --wait 10s", 0);
     }
 
     static Broker broker(Stage stage, String name, Distribution release) throws IOException {

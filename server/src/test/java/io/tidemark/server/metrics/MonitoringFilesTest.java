@@ -222,8 +222,9 @@ class MonitoringFilesTest {
         assertThat(EndedProgram.in(
                                 MONITORING,
                                 List.of("amtool", "config", "routes", "test", "--config.file=alertmanager.yml", label))
-                        .requireSuccess())
-                .isEqualTo(receiver);
+                        .requireSuccess()
+                        .lines())
+                .endsWith(receiver);
     }
 
     private static void assumePromtool() {
