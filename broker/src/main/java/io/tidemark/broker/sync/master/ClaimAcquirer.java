@@ -96,8 +96,8 @@ final class ClaimAcquirer {
             return claim.idleMillis >= DEAD_MILLIS || claim.owner.equals(store.broker.address());
         }
         boolean hasOwnAddress = claim.owner.equals(store.broker.address());
-        // An older claim than this claimant's own means that Tidemark was restored from a backup.
-        if (token == 0 ? hasOwnAddress : claim.token < token) {
+        // A claim that is no newer than this claimant's own means that Tidemark was restored from a backup.
+        if (token == 0 ? hasOwnAddress : claim.token <= token) {
             return true;
         }
         // So can a higher token, if an earlier process at this address has left it.
