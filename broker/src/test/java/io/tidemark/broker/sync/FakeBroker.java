@@ -39,7 +39,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     /** The log position after which this broker's log has other messages than the first broker's. */
     volatile long divergesAfter = Long.MAX_VALUE;
 
-    volatile boolean growsInElections;
+    public volatile boolean isCommittedByMajority;
     public volatile long leaderlessMillis;
     volatile boolean hasReplica;
     volatile boolean hasSuccessor;
@@ -337,8 +337,8 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     }
 
     @Override
-    public boolean growsInElections() {
-        return growsInElections;
+    public boolean isCommittedByMajority() {
+        return isCommittedByMajority;
     }
 
     @Override

@@ -98,7 +98,7 @@ class StandbyTest extends TermFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aLateMessageShowsADetachedMasterUnlessTheElectionCanHaveCommittedIt(boolean isDledger) {
-        slave.broker.growsInElections = isDledger;
+        slave.broker.isCommittedByMajority = isDledger;
         publish(ROW, 500);
         slave.run(10);
         slave.broker.append();

@@ -144,7 +144,7 @@ public final class RocketMqLog implements MessageLog {
     }
 
     @Override
-    public boolean growsInElections() {
+    public boolean isCommittedByMajority() {
         return config.isEnableDLegerCommitLog();
     }
 

@@ -290,7 +290,7 @@ final class Merge {
         // A slave learns of a topic's deletion late, so its commits may refer to the old topic.
         boolean mayDiffer = origin.ranDetached
                 || store.record.topicDeletedPosition() >= Math.max(1, evidence.provenPosition)
-                || !store.record.hasTailOf(evidence.lineage);
+                || !(store.record.hasTailOf(evidence.lineage) || store.log.isCommittedByMajority());
         long proven = clamp(name, queueId, offset, mayDiffer ? evidence.provenPosition : origin.logEnd);
         return own != null && own < offset ? Math.max(own, proven) : proven;
     }

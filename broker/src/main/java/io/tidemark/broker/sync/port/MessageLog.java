@@ -16,8 +16,8 @@ public interface MessageLog {
         return 0;
     }
 
-    /** Whether an election can move a slave's {@link #end}, as it does when it commits the last entries of a DLedger log. */
-    default boolean growsInElections() {
+    /** Whether the {@link #end} is what a majority has, as with DLedger. An election can move it forward, and every later master has it. */
+    default boolean isCommittedByMajority() {
         return false;
     }
 

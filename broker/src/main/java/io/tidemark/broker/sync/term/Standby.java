@@ -172,7 +172,7 @@ public final class Standby {
             long idleMillis = claim.idleMillis + TimeUnit.NANOSECONDS.toMillis(environment.nanos() - readNanos);
             tailToken = idleMillis < RESTART_MILLIS_MIN ? claim.token : 0;
         }
-        if (end > sampledEnd && !store.log.growsInElections()) {
+        if (end > sampledEnd && !store.log.isCommittedByMajority()) {
             grewNanos = sampledNanos;
         }
         sampledEnd = end;

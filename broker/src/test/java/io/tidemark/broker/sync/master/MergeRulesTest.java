@@ -39,6 +39,7 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:19 same          | 100  | 950    | -             | 100 forks sent
             SAME      | 2:19 same          | 100  | 1500   | unseen writer | 1000 sent outdated
             SAME      | 2:19 same          | 100  | 1500   | unseen        | 900 sent outdated declined
+            SAME      | 2:19 same          | 100  | 1500   | unseen dledger | 1000 sent outdated
             SAME      | 3:30 same detached | 100  | 950    | unseen writer | 900 sent outdated declined
             SAME      | 2:19 same          | 1200 | 1500   | unseen writer | 1200 sent outdated
             SAME      | 2:19 same          | 200  | 100    | unseen        | 100 stamp outdated rewound
@@ -82,6 +83,7 @@ class MergeRulesTest extends RulesFixture {
             Evidence.Log relation, String table, @Nullable Long own, @Nullable Long stored, String how, String result)
             throws IOException {
         broker.mode = how.contains("observer") ? Mode.OBSERVE : Mode.FULL;
+        broker.isCommittedByMajority = how.contains("dledger");
         context = contextOf(broker);
         if (own != null) {
             broker.commit(ROW, 0, own);
