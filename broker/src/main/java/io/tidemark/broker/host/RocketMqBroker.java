@@ -106,7 +106,7 @@ final class RocketMqBroker implements Broker {
         Object member = log.dledgerState();
         this.dledger = member == null ? null : dledgerRole(member);
         this.endAtStart = dledger == null ? log.end() : -1;
-        this.failedWrites = new FailedWrites(controller, log.store());
+        this.failedWrites = new FailedWrites(controller, log.store(), mode);
         this.catalog = new RocketMqCatalog(controller, offsets, log);
         log.store().getDispatcherList().addLast(ownWrites);
         ownServices.add(new TransactionChecks(offsets, log));

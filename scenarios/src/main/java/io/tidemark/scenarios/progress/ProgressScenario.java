@@ -64,6 +64,7 @@ public final class ProgressScenario implements Scenario {
                 new ProgressScenario(Failure.RESTART, Distribution.V5_5),
                 new ProgressScenario(Failure.RESTART, Distribution.V4_9),
                 new LostMajority(),
+                new FailedTransfers(),
                 new FullDisk(),
                 new SitePowerCut()));
         all.addAll(Uncopied.all());

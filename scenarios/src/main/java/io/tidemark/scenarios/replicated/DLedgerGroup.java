@@ -156,8 +156,7 @@ final class DLedgerGroup {
         member.process().await(member + " leads", () -> {
             Broker leader = leader();
             if (!leader.equals(member)) {
-                String peer = settings(leader).getProperty("dLegerPeers").split(";", -1)[members.indexOf(leader)];
-                transfer.request(leader, peer.substring(peer.indexOf('-') + 1), member);
+                transfer.request(leader, member);
             }
             return leader.equals(member);
         });

@@ -36,4 +36,10 @@ public record DLedgerTransfer(Remoting remoting, List<Broker> members) {
         int code = JSON.readTree(response).path("code").asInt();
         return code == SUCCESS || code == NOT_LEADER;
     }
+
+    /** As above, for members that are connected without relays. */
+    public boolean request(Broker leader, Broker successor) throws IOException {
+        String peer = DLedgerGroup.settings(leader).getProperty("dLegerPeers").split(";", -1)[members.indexOf(leader)];
+        return request(leader, peer.substring(peer.indexOf('-') + 1), successor);
+    }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.host.progress;
 
 import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.Role;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -22,12 +23,12 @@ public final class FailedWrites {
     private volatile boolean isSlave;
 
     /** Must be called before the broker starts. */
-    public FailedWrites(BrokerController controller, DefaultMessageStore store) {
+    public FailedWrites(BrokerController controller, DefaultMessageStore store, Mode mode) {
         this.store = store;
         boolean hasBridge = Member.BRIDGE.exists();
         this.dropsWhileBusy = !hasBridge && Member.ASYNC_DELAYS.isTrue(controller.getMessageStoreConfig());
         if (hasBridge) {
-            WatchedBridge.install(controller, () -> failed = true);
+            WatchedBridge.install(controller, mode != Mode.OBSERVE, () -> failed = true);
         }
     }
 

@@ -1,27 +1,37 @@
 package io.tidemark.broker.host.progress;
 
 import io.tidemark.broker.host.release.Member;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.failover.EscapeBridge;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.message.MessageExtBrokerInner;
 import org.apache.rocketmq.store.PutMessageResult;
+import org.apache.rocketmq.store.PutMessageStatus;
 
 /**
  * The object through which RocketMQ 5 writes due timer messages, POP retries and its last attempts at delayed messages. It reports a
  * failed write before the writer learns of it. Must not be loaded in RocketMQ 4.9. Thread-safe.
  */
 final class WatchedBridge extends EscapeBridge {
+    /** Longer than DLedger's transfer of leadership and the successor's promotion together. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final boolean retries;
     private final Runnable onFailure;
 
-    private WatchedBridge(BrokerController controller, Runnable onFailure) {
+    private WatchedBridge(BrokerController controller, boolean retries, Runnable onFailure) {
         super(controller);
+        this.retries = retries;
         this.onFailure = onFailure;
     }
 
-    static void install(BrokerController controller, Runnable onFailure) {
-        Member.BRIDGE.set(controller, new WatchedBridge(controller, onFailure));
+    static void install(BrokerController controller, boolean retries, Runnable onFailure) {
+        Member.BRIDGE.set(controller, new WatchedBridge(controller, retries, onFailure));
     }
 
     @Override
@@ -40,13 +50,35 @@ final class WatchedBridge extends EscapeBridge {
     private PutMessageResult watch(Supplier<PutMessageResult> write) {
         PutMessageResult result = null;
         try {
-            result = write.get();
+            result = retries ? retryIfBusy(write) : write.get();
             return result;
         } finally {
             if (result == null || !isStored(result)) {
                 onFailure.run();
             }
         }
+    }
+
+    /**
+     * A DLedger leader rejects writes as busy while it hands over. RocketMQ would drop the message at once, and the successor could still copy
+     * progress that has passed it.
+     */
+    private static PutMessageResult retryIfBusy(Supplier<PutMessageResult> write) {
+        PutMessageResult result = write.get();
+        if (result.getPutMessageStatus() == PutMessageStatus.OS_PAGE_CACHE_BUSY) {
+            long startNanos = System.nanoTime();
+            while (!mayBeStored(result)
+                    && System.nanoTime() - startNanos < PATIENCE_NANOS
+                    && !Thread.currentThread().isInterrupted()) {
+                LockSupport.parkNanos(RETRY_NANOS);
+                result = write.get();
+            }
+        }
+        return result;
+    }
+
+    private static boolean mayBeStored(PutMessageResult result) {
+        return isStored(result) || result.isOk();
     }
 
     /** The result's own {@code isOk} also accepts an entry that DLedger has appended, but could not commit. */
