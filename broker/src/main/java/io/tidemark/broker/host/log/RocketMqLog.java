@@ -164,7 +164,8 @@ public final class RocketMqLog implements MessageLog {
 
     @Override
     public long replicatedEnd() {
-        if (isWrittenByOthers()) {
+        // A controller's deposed master is a slave before its term ends, and its successor can lack its last messages.
+        if (isWrittenByOthers() && !hasEpochs) {
             return end();
         }
         // In controller mode with allAckInSyncStateSet, the confirmed position is what every electable slave has.
