@@ -182,7 +182,11 @@ final class Site implements AutoCloseable {
 
     void createTopic(String topic, int queues) throws IOException {
         for (Broker member : configurableMembers()) {
-            member.admin().createTopic(topic, queues);
+            // A deposed stock master can block this request for a minute.
+            member.process().await(member + " creates " + topic, () -> {
+                member.admin().createTopic(topic, queues);
+                return true;
+            });
         }
     }
 
