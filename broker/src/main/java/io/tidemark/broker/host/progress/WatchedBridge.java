@@ -21,11 +21,13 @@ final class WatchedBridge extends EscapeBridge {
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    private final BrokerController controller;
     private final boolean retries;
     private final Runnable onFailure;
 
     private WatchedBridge(BrokerController controller, boolean retries, Runnable onFailure) {
         super(controller);
+        this.controller = controller;
         this.retries = retries;
         this.onFailure = onFailure;
     }
@@ -50,7 +52,7 @@ final class WatchedBridge extends EscapeBridge {
     private PutMessageResult watch(Supplier<PutMessageResult> write) {
         PutMessageResult result = null;
         try {
-            result = retries ? retryIfBusy(write) : write.get();
+            result = retries ? retryIfBusy(write, Member.ISOLATED.isTrue(controller)) : write.get();
             return result;
         } finally {
             if (result == null || !isStored(result)) {
@@ -62,10 +64,12 @@ final class WatchedBridge extends EscapeBridge {
     /**
      * A DLedger leader rejects writes as busy while it hands over. RocketMQ would drop the message at once, and the successor could still copy
      * progress that has passed it.
+     *
+     * @param isFenced whether the broker is still starting. A controller can elect it before its store accepts writes
      */
-    private static PutMessageResult retryIfBusy(Supplier<PutMessageResult> write) {
+    static PutMessageResult retryIfBusy(Supplier<PutMessageResult> write, boolean isFenced) {
         PutMessageResult result = write.get();
-        if (result.getPutMessageStatus() == PutMessageStatus.OS_PAGE_CACHE_BUSY) {
+        if (isFenced || result.getPutMessageStatus() == PutMessageStatus.OS_PAGE_CACHE_BUSY) {
             long startNanos = System.nanoTime();
             while (!mayBeStored(result)
                     && System.nanoTime() - startNanos < PATIENCE_NANOS
