@@ -3,13 +3,16 @@ package io.tidemark.scenarios.survivor;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.safety.ElectedPair;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.survivor.GroupConsumer.Kind;
 import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.scenarios.traffic.Workload;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -38,6 +41,7 @@ record PlannedElection(String oldMode) implements Scenario {
     private Map<String, Tally> run(Trial trial, Replication.Controller controller) throws Exception {
         ElectedPair pair = new ElectedPair(trial, controller);
         pair.first().set("tidemarkMode", oldMode);
+        Workload.TIMER.configure(pair.first());
         pair.begin(0);
         Groups groups = new Groups(trial.side(), controller.release());
         groups.start("push", Kind.PUSH);
@@ -53,7 +57,23 @@ record PlannedElection(String oldMode) implements Scenario {
         sendAndAwait(trial, groups, master);
         sendAndAwait(trial, groups, master);
         trial.check("no consumer is sent back", () -> WholeLog.requireNoneSaved(master));
+        trial.check(
+                "the old master rejects POP unless it observes",
+                () -> Report.requireEqual("it delivers", pops(trial, pair.first()), oldMode.equals("observe")));
         return groups.tallies(groups.stored(master));
+    }
+
+    private static boolean pops(Trial trial, Broker broker) throws IOException {
+        try {
+            return !broker.admin()
+                    .pop(trial.side().topic(), "popping", Duration.ofMinutes(1))
+                    .isEmpty();
+        } catch (IOException e) {
+            if (String.valueOf(e.getMessage()).contains("POP from the new master")) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     private static void sendAndAwait(Trial trial, Groups groups, Broker master) throws IOException {

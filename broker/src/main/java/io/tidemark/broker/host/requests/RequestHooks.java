@@ -1,6 +1,7 @@
 package io.tidemark.broker.host.requests;
 
 import io.tidemark.broker.host.offsets.PullOffsets;
+import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.host.reports.Heartbeats;
@@ -19,6 +20,7 @@ import java.util.Map;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.store.config.BrokerRole;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,6 +143,11 @@ public final class RequestHooks {
         }
         lag.touch(row);
         Exchange.Handler serve = same -> {
+            if (!replicator.observes() && followsElectedMaster()) {
+                return RemotingCommand.createResponseCommand(
+                        Exchange.SYSTEM_ERROR,
+                        "this broker is now a slave, and cannot store acknowledgements; POP from the new master");
+            }
             replicator.beforePop(row);
             RemotingCommand response = exchange.process();
             // After the processing, because a group's first POP creates its row.
@@ -151,6 +158,15 @@ public final class RequestHooks {
         Exchange.Handler reject =
                 same -> RemotingCommand.createResponseCommand(Exchange.SYSTEM_ERROR, OffsetResponses.NOT_LOADED);
         return replicator.delay(exchange.delayed(serve, reject)) ? null : serve.handle(exchange);
+    }
+
+    /** Consumers send POP requests to a deposed master until they refresh their routes. Each message from there would come again. */
+    @SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger
+    private boolean followsElectedMaster() {
+        return controller.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
+                && !Member.SLAVE_MAY_ACT.isTrue(controller.getBrokerConfig())
+                && (Member.CONTROLLER_MODE.isTrue(controller.getBrokerConfig())
+                        || controller.getMessageStoreConfig().isEnableDLegerCommitLog());
     }
 
     private @Nullable RemotingCommand commit(Exchange exchange) throws Exception {
