@@ -184,7 +184,7 @@ public final class TableMark {
     /** Advances the mark beyond every mark that Tidemark will get from this process. */
     public synchronized void advanceLocally() {
         sendableMax = update(
-                        now -> now.withMark(now.version.mark + LAST_STEP))
+                        now -> now.withMark(now.version.mark + LAST_STEP).withFlags(now.flags | TableState.STOPPED))
                 .version
                 .mark;
     }
