@@ -29,6 +29,7 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.OwnService;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.port.StoreFiles;
+import io.tidemark.broker.sync.table.RowNames;
 import java.io.IOException;
 import java.nio.file.Paths;
 import java.util.ArrayList;
@@ -108,6 +109,11 @@ final class RocketMqBroker implements Broker {
         this.endAtStart = dledger == null ? log.end() : -1;
         this.failedWrites = new FailedWrites(controller, log.store(), mode);
         this.catalog = new RocketMqCatalog(controller, offsets, log);
+        offsets.beforeCopies((row, positions) -> {
+            if (ownWrites.pops(RowNames.group(row))) {
+                catalog.rewindIfTopicIsMissing(row, positions);
+            }
+        });
         log.store().getDispatcherList().addLast(ownWrites);
         ownServices.add(new TransactionChecks(offsets, log));
         if (mechanisms.isOn(Mechanism.POP_RETRIES)) {

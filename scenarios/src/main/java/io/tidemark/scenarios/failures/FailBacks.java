@@ -7,9 +7,6 @@ import static io.tidemark.scenarios.safety.Repeats.NONE;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 
-import io.tidemark.failover.cluster.Signals;
-import io.tidemark.scenarios.replicated.ReplicaSet;
-import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
@@ -142,34 +139,10 @@ final class FailBacks {
         return trial.finish(pair.elect());
     }
 
-    /**
-     * A slave asks its master for the topics and then for the offsets, and waits 3 s for each. The election comes during
-     * the second wait, so the old master's table arrives at a broker that is master already.
-     */
     private static Received lateCopy(Trial trial, ElectedPair pair) throws Exception {
-        Broker second = pair.second();
         pair.begin(EARLY);
         pair.awaitOffsetCopy();
-        // After 10 s of a pause, the controller would hold the election itself.
-        Thread.sleep(Replication.Controller.SYNC_INTERVAL.minusSeconds(2).toMillis());
-        Signals.send("STOP", pair.first().process().process());
-        int lines = second.log().size();
-        second.process()
-                .await(
-                        second + " stops waiting for the topics",
-                        () -> second.log().stream()
-                                .skip(lines)
-                                .anyMatch(line -> line.contains("SyncTopicConfig Exception")));
-        long copies = ReplicaSet.offsetSyncs(second);
-        pair.elect().awaitAttachedIfConfigured();
-        Signals.send("CONT", pair.first().process().process());
-        trial.sendUnrelated(second);
-        pair.rejoin();
-        trial.report()
-                .target(
-                        trial.side().name() + ": the old master's table arrives after the election",
-                        ReplicaSet.offsetSyncs(second) > copies);
-
+        Broker second = pair.electDuringNextCopy();
         pair.awaitOffsetCopy();
         trial.advance(second, LATE);
         return trial.finish(pair.failOver());

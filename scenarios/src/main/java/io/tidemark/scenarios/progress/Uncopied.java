@@ -72,6 +72,12 @@ final class Uncopied {
                     Distribution.V5_5_1,
                     (trial, pair) -> new Uncopied(trial).checkpoints(pair, setting)));
         }
+        all.add(new ElectionScenario(
+                "offsets-without-topic",
+                "RocketMQ copies offsets that have passed unacknowledged POP messages, but not their topic",
+                Repeats.NONE,
+                Distribution.V5_3,
+                (trial, pair) -> new Uncopied(trial).offsetsWithoutTopic(pair)));
         for (Distribution release : List.of(Distribution.V5_5_1, Distribution.V4_9)) {
             all.add(new SafetyScenario(
                     "uncopied-dead-letters-" + release.version(),
@@ -125,6 +131,28 @@ final class Uncopied {
         next.process().await(next + " drops the checkpoint", () -> hasPassedCheckpoint(next));
         create(next, uncopied);
         return new Received(IDS, pop(next, topic, group, IDS));
+    }
+
+    private Received offsetsWithoutTopic(ElectedPair pair) throws Exception {
+        Broker old = begin(pair);
+        create(old, Setting.GROUP);
+        pair.startSlave();
+        pair.awaitOffsetCopy();
+        create(old, Setting.TOPIC);
+        send(old);
+        abandon(old, topic, group, Replication.Controller.SYNC_INTERVAL.multipliedBy(2));
+        Broker next = pair.electDuringNextCopy();
+        trial.checkNotice(next, "uncopied");
+        next.process().await(next + " drops the checkpoint", () -> hasPassedCheckpoint(next));
+        create(next, Setting.TOPIC);
+        if (trial.side().hasPlugin()) {
+            List<Long> received = pop(next, topic, group, IDS);
+            trial.report().require("the group gets its messages again", received.containsAll(IDS));
+            return new Received(IDS, received);
+        }
+        List<Long> received = pop(next, topic, group, List.of());
+        trial.report().target("a stock successor loses the messages", received.isEmpty());
+        return new Received(received, received);
     }
 
     private Received firstDeadLetters(Distribution release) throws Exception {

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.safety;
 
+import io.tidemark.failover.cluster.Signals;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
@@ -7,6 +8,8 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -25,6 +28,7 @@ public final class ElectedPair {
     private final Link heartbeats;
     private final Link replication;
     private Broker master;
+    private Instant copied = Instant.EPOCH;
 
     /** Installs both brokers without starting them. */
     public ElectedPair(Trial trial, Replication.Controller controller) throws IOException {
@@ -109,6 +113,7 @@ public final class ElectedPair {
     /** Waits until the slave next copies its master's offsets. RocketMQ then leaves them as they are for 12 s. */
     public void awaitOffsetCopy() {
         ReplicaSet.awaitOffsetSync(slave(), Replication.Controller.SYNC_INTERVAL);
+        copied = Instant.now();
     }
 
     /** Kills the master, and returns the new one. */
@@ -135,6 +140,36 @@ public final class ElectedPair {
                                 "designateElect",
                                 true));
         return awaitPromotion();
+    }
+
+    /**
+     * Pauses the master, so that the copy after {@link #awaitOffsetCopy} brings no topics, and its offsets arrive after an election. A slave
+     * asks for the topics and then for the offsets, and waits 3 s for each. Returns the new master, once the old one has rejoined.
+     */
+    public Broker electDuringNextCopy() throws Exception {
+        Broker old = master;
+        Broker next = slave();
+        // After 10 s of a pause, the controller would hold the election itself.
+        Instant pause = copied.plus(Replication.Controller.SYNC_INTERVAL).minusSeconds(2);
+        Thread.sleep(Math.max(0, Duration.between(Instant.now(), pause).toMillis()));
+        Signals.send("STOP", old.process().process());
+        int lines = next.log().size();
+        next.process()
+                .await(
+                        next + " stops waiting for the topics",
+                        () -> next.log().stream()
+                                .skip(lines)
+                                .anyMatch(line -> line.contains("SyncTopicConfig Exception")));
+        long copies = ReplicaSet.offsetSyncs(next);
+        elect().awaitAttachedIfConfigured();
+        Signals.send("CONT", old.process().process());
+        trial.sendUnrelated(next);
+        rejoin();
+        trial.report()
+                .target(
+                        trial.side().name() + ": the old master's table arrives after the election",
+                        ReplicaSet.offsetSyncs(next) > copies);
+        return next;
     }
 
     /** Waits until the previous master, which still runs, is in sync as the slave. */

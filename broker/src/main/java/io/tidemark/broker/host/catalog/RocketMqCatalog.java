@@ -26,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  * does not read POP's retries.
  */
 public final class RocketMqCatalog implements Catalog {
+    /** A slave has copied any older topic: this is twice the longest time between two copies. */
+    private static final long NEW_TOPIC_MILLIS = 120_000;
+
     private final BrokerController controller;
+    private final RocketMqLog log;
     private final BrokerOffsets offsets;
     private final RetryTopics retryTopics;
 
@@ -54,6 +58,7 @@ public final class RocketMqCatalog implements Catalog {
 
     public RocketMqCatalog(BrokerController controller, BrokerOffsets offsets, RocketMqLog log) {
         this.controller = controller;
+        this.log = log;
         this.offsets = offsets;
         this.retryTopics = new RetryTopics(controller, offsets, log);
         this.modes = Member.MODE_MANAGER.call(Member.ASSIGNMENTS.call(controller));
@@ -89,6 +94,23 @@ public final class RocketMqCatalog implements Catalog {
                 .filter(row -> (lacksModes || !names.include(row.key())) && isAhead(row))
                 .map(Row::key)
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Moves a POP group's copied offsets back to the start of a topic that this broker lacks. RocketMQ copies the offsets even if its
+     * request for the topics has failed. The next complete copy replaces them.
+     */
+    public void rewindIfTopicIsMissing(String row, Map<Integer, Long> copied) {
+        String topic = RowNames.topic(row);
+        Names fixed = atPromotion;
+        // A retry topic is restored, and a light queue never has a topic.
+        if (topic.startsWith("%") || (fixed != null ? fixed.topics.contains(topic) : log.hasTopic(topic))) {
+            return;
+        }
+        long createdMillis = System.currentTimeMillis() - NEW_TOPIC_MILLIS;
+        copied.replaceAll((queueId, offset) -> retryTopics.hasMessages(topic, queueId)
+                ? Math.min(offset, log.store().getOffsetInQueueByTime(topic, queueId, createdMillis))
+                : offset);
     }
 
     /** A checkpoint waits as a timer message, unless it is due at once. */

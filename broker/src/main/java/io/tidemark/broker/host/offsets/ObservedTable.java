@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,8 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
     /** Null while it runs, so that it can read the table. Guarded by the manager. */
     private transient @Nullable SaveListener listener;
 
+    private transient volatile BiConsumer<String, Map<Integer, Long>> beforeCopy = (row, positions) -> {};
+
     ObservedTable(Object manager, Map<String, ConcurrentMap<Integer, Long>> loaded) {
         this.manager = manager;
         super.putAll(loaded);
@@ -44,8 +47,13 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
         }
     }
 
+    void beforeCopies(BiConsumer<String, Map<Integer, Long>> editor) {
+        beforeCopy = editor;
+    }
+
     @Override
     public void putAll(Map<? extends String, ? extends ConcurrentMap<Integer, Long>> rows) {
+        rows.forEach(beforeCopy);
         synchronized (copied) {
             super.putAll(rows);
             copied.addAll(rows.keySet());

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiConsumer;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,13 @@ public final class StockOffsetTable implements BrokerOffsets {
     /** Sets what runs before each write of the offset file, and before each save to RocksDB that the plug-in asks for. */
     public void beforeWrites(Runnable action) {
         beforeWrite = action;
+    }
+
+    /** Sets what may edit each row of another broker's table before RocketMQ copies it. An observer edits none. */
+    public void beforeCopies(BiConsumer<String, Map<Integer, Long>> editor) {
+        if (mode != Mode.OBSERVE) {
+            table.beforeCopies(editor);
+        }
     }
 
     /** Announces each save of the offset file. After an internal error, the broker saves as a stock broker does. */
