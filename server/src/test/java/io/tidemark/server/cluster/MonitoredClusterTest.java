@@ -144,7 +144,7 @@ class MonitoredClusterTest {
             prometheus.awaitTargets(3);
             long token = claimBroker(leader);
             awaitDataInEveryPanel(prometheus, leader, token);
-            browser.awaitText("#verdict-brokers", "broker-b");
+            browser.awaitText("#verdict-brokers", "to fix now");
 
             leader.kill();
             browser.awaitText("#headline", "The cluster works, but needs attention");
