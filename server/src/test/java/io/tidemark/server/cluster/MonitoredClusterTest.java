@@ -147,7 +147,7 @@ class MonitoredClusterTest {
             browser.awaitText("#verdict-brokers", "to fix now");
 
             leader.kill();
-            browser.awaitText("#headline", "The cluster works, but needs attention");
+            browser.awaitText("#headline", "nodes and groups need attention");
             browser.awaitText("#findings", leader + " is not responding");
             awaitLeaderOn(browser, cluster, cluster.others(leader));
             prometheus.awaitAlert("TidemarkNodeDown", leader);
