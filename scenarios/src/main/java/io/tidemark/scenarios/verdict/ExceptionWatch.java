@@ -14,10 +14,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /** Checks the exceptions to the verdict of a stage's only broker. */
 record ExceptionWatch(Stage stage) {
+    /** The sentence about restarted consumers, if it ends with its figure. */
+    private static final Pattern UNQUALIFIED =
+            Pattern.compile("If all consumers restart[^.]* with it( \\(peak [\\d,]+\\))?\\.");
 
     /** Waits for PROTECTED with exactly these kinds and their groups. The command line must show them, and exit with 0. */
     void expect(String label, Map<String, List<String>> groupsByKind) throws InterruptedException {
@@ -37,8 +41,9 @@ record ExceptionWatch(Stage stage) {
             stage.report().note(command.said());
             String said = command.said().replaceAll("\\s+", " ");
             Report.requireEqual("the exit code", command.code(), 0);
-            Report.requireEqual("the figure is unqualified", said.contains(" with it."), groupsByKind.isEmpty());
-            Report.requireEqual("exceptions are mentioned", said.contains("exception"), !groupsByKind.isEmpty());
+            Report.requireEqual(
+                    "the figure is unqualified", UNQUALIFIED.matcher(said).find(), groupsByKind.isEmpty());
+            Report.requireEqual("the things to fix", said.split("To fix: ", -1).length - 1, groupsByKind.size());
             for (Uncovered each : check.uncovered()) {
                 for (String part : List.of(each.description(), each.remedy(), String.join(", ", each.groups()))) {
                     Report.requireEqual("'" + part + "' is shown", said.contains(part), true);
