@@ -80,9 +80,9 @@ record QuickUndo(Distribution release, boolean isServerSide) implements Scenario
             undo.getValue().released.complete(true);
         }
         send(side, broker, BACKLOG);
+        // The new message can overtake the last undo.
         Trial.holdsWithin(
-                STALL_MAX,
-                () -> readers.values().stream().allMatch(reader -> reader.received.contains((long) BACKLOG)));
+                STALL_MAX, () -> readers.values().stream().allMatch(reader -> reader.received.size() == BACKLOG + 1));
         List<Integer> counts =
                 readers.values().stream().map(reader -> reader.received.size()).toList();
         String claim = "%s: the consumers received %s of %d messages".formatted(side.name(), counts, BACKLOG + 1);
