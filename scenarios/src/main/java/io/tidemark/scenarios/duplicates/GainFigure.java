@@ -1,5 +1,8 @@
 package io.tidemark.scenarios.duplicates;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.report.Repeats;
 import io.tidemark.core.report.SiteReport;
@@ -18,10 +21,13 @@ import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
 import io.tidemark.scenarios.traffic.Workload;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.awaitility.Awaitility;
 
@@ -81,6 +87,11 @@ public record GainFigure(String name, Workload workload, Protocol protocol, bool
         for (Traffic group : groups) {
             repeated += group.drain(successor).duplicates();
         }
+        if (protocol == Protocol.POP) {
+            long third = deliveredThreeTimes(traffic);
+            stage.report().note(third + " messages came a third time, which the report leaves out");
+            repeated -= third;
+        }
 
         stage.report()
                 .require(
@@ -98,6 +109,13 @@ public record GainFigure(String name, Workload workload, Protocol protocol, bool
                 "the figures after the node's restart",
                 () -> report(stage).brokers().get(0).periodMillis() > period,
                 true);
+    }
+
+    /** Within 5 s of its promotion, a stock or observing broker discards the offsets of POP requests that it has not committed yet. */
+    private static long deliveredThreeTimes(Traffic traffic) throws IOException {
+        Map<Long, Long> deliveries =
+                traffic.consumer().journal().consumed().stream().collect(groupingBy(id -> id, counting()));
+        return Collections.frequency(deliveries.values(), 3L);
     }
 
     private static Traffic secondGroup(Side side, Traffic first, Deployment deployment) throws Exception {
