@@ -66,6 +66,7 @@ public final class ProgressScenario implements Scenario {
                 new LostMajority(),
                 new FailedTransfers(),
                 new FullDisk(),
+                new StaleTimer(),
                 new SitePowerCut()));
         all.addAll(Uncopied.all());
         return all;

@@ -1,11 +1,13 @@
 package io.tidemark.broker.host.progress;
 
 import io.tidemark.broker.sync.port.Cursor;
+import io.tidemark.broker.sync.port.Mode;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.apache.rocketmq.store.timer.TimerRequest;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("serial") // it is never serialized
 final class TimerDeliveries extends LinkedBlockingDeque<TimerRequest> {
+    private final Mode mode;
     private final BooleanSupplier delivers;
     private final Consumer<TimerRequest> onSkipped;
 
@@ -28,8 +31,9 @@ final class TimerDeliveries extends LinkedBlockingDeque<TimerRequest> {
     private volatile boolean held;
 
     /** @param delivers whether RocketMQ stores copies at the moment. If not, its threads must be able to reject the requests */
-    TimerDeliveries(int capacity, BooleanSupplier delivers, Consumer<TimerRequest> onSkipped) {
+    TimerDeliveries(int capacity, Mode mode, BooleanSupplier delivers, Consumer<TimerRequest> onSkipped) {
         super(capacity);
+        this.mode = mode;
         this.delivers = delivers;
         this.onSkipped = onSkipped;
     }
@@ -48,6 +52,10 @@ final class TimerDeliveries extends LinkedBlockingDeque<TimerRequest> {
         if (request == null) {
             return null;
         }
+        if (mode != Mode.OBSERVE && isStale(request)) {
+            request.idempotentRelease(true);
+            return null;
+        }
         Cursor past = new Cursor(request.getDelayTime() + 1, request.getOffsetPy() + 1);
         pass(past);
         // A message that is due beyond the wheel is stored again, at a time that each broker chooses for itself.
@@ -57,6 +65,15 @@ final class TimerDeliveries extends LinkedBlockingDeque<TimerRequest> {
         onSkipped.accept(request);
         request.idempotentRelease(true);
         return null;
+    }
+
+    /**
+     * Whether the request's position has no timer message any more. A deposed master truncates its log but not its wheel. RocketMQ would
+     * retry such a request forever, and deliver no later one.
+     */
+    private static boolean isStale(TimerRequest request) {
+        MessageExt message = request.getMsg();
+        return message != null && !TimerMessageStore.TIMER_TOPIC.equals(message.getTopic());
     }
 
     /** Returns a cursor without the part that covers no request, so that it does not change while no message is due. */

@@ -2,6 +2,7 @@ package io.tidemark.broker.host.progress;
 
 import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.port.Cursor;
+import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.OwnService;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
@@ -26,18 +27,18 @@ public final class TimerMessages implements OwnService {
     private final TimerDeliveries deliveries;
     private volatile boolean holds;
 
-    private TimerMessages(TimerMessageStore timers, MessageStore store) {
+    private TimerMessages(TimerMessageStore timers, MessageStore store, Mode mode) {
         this.timers = timers;
         this.saved = (TimerCheckpoint) Member.TIMER_CHECKPOINT.get(timers);
         this.store = store;
 
         int capacity = ((BlockingQueue<?>) Member.DUE_TIMERS.get(timers)).remainingCapacity();
-        this.deliveries = new TimerDeliveries(capacity, this::delivers, this::uncount);
+        this.deliveries = new TimerDeliveries(capacity, mode, this::delivers, this::uncount);
     }
 
     /** Replaces the queue of a {@code TimerMessageStore} that has not started. */
-    public static OwnService install(Object timers, MessageStore store) {
-        TimerMessages service = new TimerMessages((TimerMessageStore) timers, store);
+    public static OwnService install(Object timers, MessageStore store, Mode mode) {
+        TimerMessages service = new TimerMessages((TimerMessageStore) timers, store, mode);
         Member.DUE_TIMERS.set(timers, service.deliveries);
         return service;
     }

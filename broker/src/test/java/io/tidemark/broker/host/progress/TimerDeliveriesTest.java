@@ -6,9 +6,11 @@ import static org.apache.rocketmq.store.timer.TimerMessageStore.MAGIC_ROLL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.Cursor;
+import io.tidemark.broker.sync.port.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.store.timer.TimerRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +22,7 @@ class TimerDeliveriesTest {
     private final List<TimerRequest> skipped = new ArrayList<>();
     private final CountDownLatch done = new CountDownLatch(1);
     private boolean delivers = true;
-    private final TimerDeliveries queue = new TimerDeliveries(8, () -> delivers, skipped::add);
+    private final TimerDeliveries queue = new TimerDeliveries(8, Mode.FULL, () -> delivers, skipped::add);
 
     private TimerRequest add(long dueMillis, long position, int magic) {
         TimerRequest request = new TimerRequest(position, 100, dueMillis, 0, magic);
@@ -54,6 +56,27 @@ class TimerDeliveriesTest {
 
         assertThat(queue.poll(1, MILLISECONDS)).isSameAs(request);
         assertThat(done.getCount()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FULL, orders, true",
+        "FULL, RMQ_SYS_TRANS_HALF_TOPIC, true",
+        "FULL, rmq_sys_wheel_timer, false",
+        "OBSERVE, orders, false"
+    })
+    void theFullModeCompletesARequestThatHasNoTimerMessage(Mode mode, String topic, boolean isCompleted)
+            throws InterruptedException {
+        TimerDeliveries deliveries = new TimerDeliveries(8, mode, () -> true, skipped::add);
+        MessageExt message = new MessageExt();
+        message.setTopic(topic);
+        TimerRequest request = new TimerRequest(1, 100, 1, 0, MAGIC_DEFAULT, message);
+        request.setLatch(done);
+        deliveries.add(request);
+
+        assertThat(deliveries.poll(1, MILLISECONDS)).isSameAs(isCompleted ? null : request);
+        assertThat(request.isSucc()).isEqualTo(isCompleted);
+        assertThat(skipped).isEmpty();
     }
 
     @Test
