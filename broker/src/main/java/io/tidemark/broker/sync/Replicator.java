@@ -385,7 +385,9 @@ public final class Replicator {
      * for it. That is no operator's edit, so it is trusted if the table that it replaced was.
      */
     private void acceptCopy(@Nullable Standby standby) {
-        if (context.store.mark.isReplaced()) {
+        boolean isCopied = context.store.mark.isReplaced();
+        context.succession.beganWithCopy = isCopied;
+        if (isCopied) {
             context.logger.info(
                     "RocketMQ has copied another broker's offsets into this broker; comparing them with Tidemark's");
             context.store.mark.inheritTrust(context.store.record.id());

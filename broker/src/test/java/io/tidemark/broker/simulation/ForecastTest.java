@@ -6,9 +6,12 @@ import static io.tidemark.broker.simulation.Event.Kind.CUT_OFF;
 import static io.tidemark.broker.simulation.Event.Kind.EDIT_FILE;
 import static io.tidemark.broker.simulation.Event.Kind.NEW_ADDRESS;
 import static io.tidemark.broker.simulation.Event.Kind.PASS;
+import static io.tidemark.broker.simulation.Event.Kind.PAUSE;
 import static io.tidemark.broker.simulation.Event.Kind.PRODUCE;
 import static io.tidemark.broker.simulation.Event.Kind.PRODUCE_DELAYED;
 import static io.tidemark.broker.simulation.Event.Kind.PROMOTE;
+import static io.tidemark.broker.simulation.Event.Kind.REJOIN;
+import static io.tidemark.broker.simulation.Event.Kind.RESUME;
 import static io.tidemark.broker.simulation.Event.Kind.SET_JAR;
 import static io.tidemark.broker.simulation.Event.Kind.SET_LINK;
 import static io.tidemark.broker.simulation.Event.Kind.START;
@@ -26,6 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares what members forecast with what they record after the failure. The group reads two queues. */
 class ForecastTest {
@@ -179,5 +184,39 @@ class ForecastTest {
         play(CRASH.on(MASTER), WAIT, WAIT, TIDEMARK_UP.with(0), PROMOTE.with(0), WAIT);
 
         assertThat(record()).contains("event=promotion", "outcome=protected");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void aPromotionIsRecordedWhereverALateCopyInterruptsIt(int requestsBeforeCopy) {
+        consumeOn(CONTROLLER);
+        promoteWithLateCopy(requestsBeforeCopy);
+        assertThat(record()).contains("event=promotion from=a-0:10911 to=b-0:10911");
+
+        promoteWithLateCopy(requestsBeforeCopy);
+        assertThat(record()).contains("event=promotion from=b-0:10911 to=a-0:10911");
+    }
+
+    @Test
+    void aPromotionIsNotStaleIfALateCopyBringsWhatTidemarkHadMissed() {
+        consumeOn(CONTROLLER);
+        play(CUT_OFF.on(MASTER), WAIT, WAIT, CONSUME.with(10));
+        promoteWithLateCopy(0);
+
+        assertThat(record()).contains("event=promotion", "outcome=protected");
+    }
+
+    @Test
+    void aLateCopyDoesNotHideMessagesThatTidemarkHadMissed() {
+        consumeOn(CONTROLLER);
+        play(CUT_OFF.on(MASTER), WAIT, WAIT, PRODUCE_DELAYED.with(7), WAIT);
+        promoteWithLateCopy(0);
+
+        assertThat(record()).contains("event=promotion", "outcome=stale");
+    }
+
+    private void promoteWithLateCopy(int requestsBeforeCopy) {
+        play(PAUSE.on(MASTER), TIDEMARK_DOWN.with(requestsBeforeCopy), PROMOTE.with(0), PASS.with(2));
+        play(RESUME.on(MASTER), REJOIN.on(MASTER), PASS.with(2), TIDEMARK_UP.with(0), WAIT, WAIT);
     }
 }

@@ -107,7 +107,7 @@ final class Attachment {
         this.preloader = preloader;
         this.claimant = new ClaimAcquirer(store, environment, role);
         this.saves = new TableSaves(store, context.control, environment, forecast);
-        this.takeover = new Takeover(store, context.notices, context.hasAttached, delays, preloader.standby());
+        this.takeover = new Takeover(store, context.notices, context.succession, delays, preloader.standby());
         this.startedNanos = environment.nanos();
         this.countedNanos = startedNanos;
         this.prunedNanos = startedNanos;

@@ -8,8 +8,8 @@ import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.Standby;
+import io.tidemark.broker.sync.term.Succession;
 import io.tidemark.broker.wire.Claim;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -21,33 +21,27 @@ final class Takeover {
 
     private final OwnStore store;
     private final Notices notices;
-    private final AtomicBoolean hasAttached;
+    private final Succession succession;
     private final MasterProgress delays;
 
     /** Null once the takeover has been recorded, which frees its rows. */
     private @Nullable Standby standby;
 
-    /** The claim that this master has replaced, or null if it has seen none. */
-    private @Nullable Claim previous;
-
     private boolean recorded;
 
-    Takeover(
-            OwnStore store,
-            Notices notices,
-            AtomicBoolean hasAttached,
-            MasterProgress delays,
-            @Nullable Standby standby) {
+    Takeover(OwnStore store, Notices notices, Succession succession, MasterProgress delays, @Nullable Standby standby) {
         this.delays = delays;
         this.store = store;
         this.notices = notices;
-        this.hasAttached = hasAttached;
+        this.succession = succession;
         this.standby = standby;
     }
 
-    /** Reports a claim that is not this term's. */
+    /** Reports a claim that is not this term's. It may be that of an earlier term of the same takeover. */
     void saw(Claim claim) {
-        previous = claim;
+        if (!recorded && (succession.previous == null || !claim.owner.equals(store.broker.address()))) {
+            succession.previous = claim;
+        }
     }
 
     /**
@@ -65,6 +59,8 @@ final class Takeover {
         }
         recorded = true;
         standby = null;
+        succession.hasAttached = true;
+        succession.previous = null;
     }
 
     private LongConsumer taken(Evidence evidence, MergeReport merge, boolean hasTaken, boolean late) {
@@ -122,7 +118,8 @@ final class Takeover {
      */
     private String facts(Evidence evidence) {
         String address = store.broker.address();
-        boolean wasMaster = hasAttached.getAndSet(true);
+        boolean wasMaster = succession.hasAttached;
+        Claim previous = succession.previous;
         if (previous == null || previous.token == 0 || (wasMaster && previous.owner.equals(address))) {
             return "";
         }
@@ -133,12 +130,14 @@ final class Takeover {
 
     /** Whether this broker's table or log shows that the previous master outlived its last write. */
     private boolean isStale(Evidence evidence) {
+        Claim previous = succession.previous;
         if (previous == null) {
             return false;
         }
         Version own = evidence.own.version;
-        boolean isLastMastersTable = evidence.lineage.indexOf(own.branch) == 0;
-        return (isLastMastersTable && own.mark - evidence.lineage.markOn(own.branch) >= STALE_MILLIS)
+        // A copy at the takeover lacks no progress, and its master may only have woken from a pause.
+        boolean isEarlierTable = !succession.beganWithCopy && evidence.lineage.indexOf(own.branch) == 0;
+        return (isEarlierTable && own.mark - evidence.lineage.markOn(own.branch) >= STALE_MILLIS)
                 || (standby != null && standby.unsentMillis(previous) >= STALE_MILLIS);
     }
 

@@ -7,7 +7,6 @@ import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.wire.Tidemark;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** The parts that all terms of one broker share. Only the classes that put a term together get all of them. */
@@ -19,12 +18,10 @@ public final class Context {
     public final Notices notices;
     public final PluginLog logger;
     public final HeldDelivery delivery;
+    public final Succession succession = new Succession();
 
     /** How long a new master waits for Tidemark's offsets. */
     public final long attachTimeoutNanos;
-
-    /** Whether this process has attached as a master. */
-    public final AtomicBoolean hasAttached = new AtomicBoolean();
 
     private final Supplier<Tidemark> connections;
 

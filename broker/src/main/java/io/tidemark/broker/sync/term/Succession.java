@@ -1,0 +1,16 @@
+package io.tidemark.broker.sync.term;
+
+import io.tidemark.broker.wire.Claim;
+import org.jspecify.annotations.Nullable;
+
+/** The facts for a takeover's record that outlast a term, because a late copy or a new epoch can end one before its merge. */
+public final class Succession {
+    /** Whether this process has attached as a master. */
+    public volatile boolean hasAttached;
+
+    /** The previous master's claim, until the takeover is recorded. */
+    public volatile @Nullable Claim previous;
+
+    /** Whether the term began with a table that RocketMQ had just copied from the previous master. */
+    public volatile boolean beganWithCopy;
+}
