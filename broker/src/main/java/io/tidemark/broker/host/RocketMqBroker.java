@@ -121,7 +121,7 @@ final class RocketMqBroker implements Broker {
         }
         Object timers = Member.TIMER_STORE.call(controller);
         if (timers != null && mechanisms.isOn(Mechanism.TIMERS)) {
-            ownServices.add(TimerMessages.install(timers, log.store(), mode));
+            ownServices.add(TimerMessages.install(timers, log, mode));
         }
     }
 

@@ -67,6 +67,8 @@ public final class ProgressScenario implements Scenario {
                 new FailedTransfers(),
                 new FullDisk(),
                 new StaleTimer(),
+                new TimerFailBack(Distribution.V5_1),
+                new TimerFailBack(Distribution.V5_5_1),
                 new SitePowerCut()));
         all.addAll(Uncopied.all());
         return all;

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.progress;
 
+import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.Mode;
@@ -15,7 +16,7 @@ import org.apache.rocketmq.store.timer.TimerRequest;
  * The broker's delivery of timer messages, which POP's checkpoints are too. The cursor is a time and a log position: the log has a copy
  * of each timer message that is due before that time and is stored before that position. Must not be loaded in RocketMQ 4.9.
  *
- * <p>The broker's wheel and its two numbers are never changed, because a step forward would lose each message that the wheel lacks. The
+ * <p>The broker's two numbers are never advanced, because that would lose each message that the wheel lacks. The
  * broker resumes as a stock broker does, and {@link TimerDeliveries} leaves out each single copy that the log already has.
  */
 public final class TimerMessages implements OwnService {
@@ -36,10 +37,17 @@ public final class TimerMessages implements OwnService {
         this.deliveries = new TimerDeliveries(capacity, mode, this::delivers, this::uncount);
     }
 
-    /** Replaces the queue of a {@code TimerMessageStore} that has not started. */
-    public static OwnService install(Object timers, MessageStore store, Mode mode) {
-        TimerMessages service = new TimerMessages((TimerMessageStore) timers, store, mode);
+    /** Replaces the queue of a {@code TimerMessageStore} that has not started, and adds a {@link TimerRewind}. */
+    public static OwnService install(Object timers, RocketMqLog log, Mode mode) {
+        TimerMessages service = new TimerMessages((TimerMessageStore) timers, log.store(), mode);
         Member.DUE_TIMERS.set(timers, service.deliveries);
+        if (mode != Mode.OBSERVE) {
+            TimerRewind rewind = new TimerRewind(
+                    () -> log.queueEnd(TimerMessageStore.TIMER_TOPIC, 0),
+                    service.timers::getQueueOffset,
+                    offset -> Member.TIMER_READ_OFFSET.set(timers, offset));
+            log.store().getDispatcherList().addFirst(rewind);
+        }
         return service;
     }
 

@@ -146,6 +146,7 @@ public enum Member {
     TIMER_STORE(TIMERS, Owner.BROKER, "getTimerMessageStore()"),
     TIMER_CHECKPOINT(TIMERS, Owner.TIMER_STORE, "timerCheckpoint"),
     TIMER_STATE(TIMERS, Owner.TIMER_STORE, "state"),
+    TIMER_READ_OFFSET(TIMERS, Owner.TIMER_STORE, "currQueueOffset"),
     DELIVERS_TIMERS(TIMERS, Owner.TIMER_STORE, "shouldRunningDequeue"),
     DUE_TIMERS(TIMERS, Owner.TIMER_STORE, "dequeuePutQueue"),
     ROCKSDB_TIMERS(TIMERS, Owner.STORE_CONFIG, "isTimerRocksDBEnable()", "5.4.0"),
