@@ -69,6 +69,9 @@ final class Site implements AutoCloseable {
                 Stream.of("Invocation", "Compile", "BackEdge")
                         .forEach(count -> member.addJvmOption("-XX:Tier4" + count + "Threshold=5000000"));
             }
+            // Each thread that writes messages keeps 4 MiB of direct memory, which is otherwise limited to the small
+            // heap's size.
+            member.addJvmOption("-XX:MaxDirectMemorySize=1g");
             // Each revive queue has a thread.
             member.set("reviveQueueNum", 1);
             if (hasSmallDisks) {
