@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares what members forecast with what they record after the failure. The group reads two queues. */
@@ -50,9 +51,13 @@ class ForecastTest {
         simulation.play(List.of(events));
     }
 
-    private Replicator plugin(Event.Target target) {
+    private SimulatedBroker broker(Event.Target target) {
         Host host = target == MASTER ? simulation.world.masterHost : simulation.world.slaveHosts.get(0);
-        return Objects.requireNonNull(Objects.requireNonNull(host.broker).plugin);
+        return Objects.requireNonNull(host.broker);
+    }
+
+    private Replicator plugin(Event.Target target) {
+        return Objects.requireNonNull(broker(target).plugin);
     }
 
     private String forecast(Event.Target target) {
@@ -213,6 +218,37 @@ class ForecastTest {
         promoteWithLateCopy(0);
 
         assertThat(record()).contains("event=promotion", "outcome=stale");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, false, avoided=107 outcome=protected",
+        "false, true, avoided=0 outcome=stale",
+        "true, false, outcome=observed repeats=107",
+        "true, true, outcome=observed repeats=0"
+    })
+    void theServicesWritesCountAsAvoidedUnlessTidemarkHadMissedSome(boolean observes, boolean missed, String expected) {
+        consumeOn(CONTROLLER.withoutCopies());
+        if (observes) {
+            play(STOP.on(SLAVE), SET_JAR.with(3).on(SLAVE), START.on(SLAVE), WAIT);
+        }
+        play(PRODUCE_DELAYED.with(7), WAIT);
+        if (missed) {
+            play(CUT_OFF.on(MASTER), WAIT, WAIT, PRODUCE_DELAYED.with(3), WAIT);
+        }
+        broker(SLAVE).uncopiedWrites = 100;
+        play(CRASH.on(MASTER), PROMOTE.with(0), WAIT);
+
+        assertThat(record()).contains(expected + " ");
+    }
+
+    @Test
+    void theServicesWritesRepeatIfTheirMasterPublishesNoCursor() {
+        broker(SLAVE).uncopiedWrites = 100;
+        play(PRODUCE.with(1), WAIT);
+        assertThat(forecast(SLAVE)).endsWith(" 100:100");
+        play(CRASH.on(MASTER), PROMOTE.with(0), WAIT);
+        assertThat(record()).contains("avoided=0 ");
     }
 
     private void promoteWithLateCopy(int requestsBeforeCopy) {

@@ -39,6 +39,10 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
 
     final SimulatedDelayLevels delays;
     final SimulatedRetries retries;
+
+    /** The writes of a master's own services that this broker found in its log as a slave. Tests set it. */
+    long uncopiedWrites;
+
     final boolean observes;
     final boolean startedEmpty;
     /** The {@link Protection#era} in which the process started. */
@@ -274,6 +278,11 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     @Override
     public List<OwnService> ownServices() {
         return List.of(retries);
+    }
+
+    @Override
+    public long ownRepeats() {
+        return uncopiedWrites;
     }
 
     @Override

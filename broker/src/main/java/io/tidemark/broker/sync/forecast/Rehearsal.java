@@ -101,9 +101,9 @@ public final class Rehearsal {
         }
     }
 
-    /** Counts what a slave's own services would write again. */
-    public void countOwnWrites() {
-        count.addOwn(broker.ownRepeats(), risk != null);
+    /** Counts what a slave's own services would write again. Jars before 0.5.0 publish no cursors for them. */
+    public void countOwnWrites(Evidence evidence) {
+        count.addOwn(broker.ownRepeats(), risk != null || evidence.lineage.cursors.isEmpty());
     }
 
     /** Counts the progress from a compared row to a later one that the log does not prove, as far as the log has its messages. */

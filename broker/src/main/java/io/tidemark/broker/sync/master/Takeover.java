@@ -4,6 +4,7 @@ import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Version;
+import io.tidemark.broker.sync.progress.MasterCursors;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.term.OwnStore;
@@ -80,10 +81,10 @@ final class Takeover {
                     : "resumed from Tidemark's offsets";
         }
         Notice objection = merge.objection != null ? merge.objection : evidence.objection();
+        long own = avoidedWrites(evidence, late);
         return delayed -> {
             boolean kept = merge.objection != null || delays.hasDeclined();
-            long repeats =
-                    store.broker.deliveries(delayed) + (late || delays.hasDeclined() ? 0 : store.broker.ownRepeats());
+            long repeats = store.broker.deliveries(delayed) + (delays.hasDeclined() ? 0 : own);
             if (!facts.isEmpty()) {
                 notices.record(
                         "takeover",
@@ -98,7 +99,7 @@ final class Takeover {
     private Consumer<@Nullable DelayOffsets> observed(Evidence evidence, boolean late) {
         String facts = facts(evidence);
         DelayOffsets proven = late ? DelayOffsets.NONE : evidence.delaysToTake();
-        long own = !late && evidence.log == Evidence.Log.SAME && evidence.isTrusted() ? store.broker.ownRepeats() : 0;
+        long own = avoidedWrites(evidence, late);
         return loaded -> {
             long repeats = own + (loaded == null ? 0 : store.broker.deliveries(proven.leadOver(loaded)));
             String text = evidence.log == Evidence.Log.SAME && !evidence.isTrusted()
@@ -110,6 +111,12 @@ final class Takeover {
                         text + " (" + facts + "avoided=0 outcome=observed repeats=" + repeats + " " + evidence + ")");
             }
         };
+    }
+
+    /** Counts none of the own services' writes if Tidemark's cursors may cover only a part, whose size is unknown. */
+    private long avoidedWrites(Evidence evidence, boolean late) {
+        boolean hasCursors = MasterCursors.proves(evidence) && !evidence.lineage.cursors.isEmpty();
+        return hasCursors && !late && !isStale(evidence) ? store.broker.ownRepeats() : 0;
     }
 
     /**

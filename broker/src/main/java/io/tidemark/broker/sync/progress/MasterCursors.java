@@ -48,7 +48,7 @@ public final class MasterCursors {
         }
     }
 
-    private static boolean proves(Evidence evidence) {
+    public static boolean proves(Evidence evidence) {
         return evidence.log == Evidence.Log.SAME && evidence.isTrusted() && evidence.uncopied.isEmpty();
     }
 

@@ -42,7 +42,7 @@ final class SlaveForecast {
                 Evidence evidence =
                         store.evidence(state.claim, store.mark.read(), store.log.end(), state.rows.values());
                 rehearsal.compare(evidence, witness, store::ownOffset, state.rows.values());
-                rehearsal.countOwnWrites();
+                rehearsal.countOwnWrites(evidence);
                 standby.unprovenRows()
                         .forEach(row -> rehearsal.countUnproven(store::ownOffset, state.rows.get(row.key()), row));
             }
