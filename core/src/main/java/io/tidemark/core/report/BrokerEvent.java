@@ -44,12 +44,18 @@ public record BrokerEvent(
     public static List<BrokerEvent> join(List<Source> events) {
         NavigableMap<Long, BrokerEvent> rows = new TreeMap<>();
         Map<String, BrokerEvent> claims = new HashMap<>();
+        Map<String, String> claimReasons = new HashMap<>();
         Map<String, BrokerEvent> failovers = new HashMap<>();
         for (int i = events.size() - 1; i >= 0; i--) {
             BrokerEvent row = of(events.get(i));
             FailoverNote note = row.failover;
             if (row.kind.equals("claim")) {
                 claims.put(row.broker, row);
+                // A master that follows one without the plug-in has a new epoch, but may send no note.
+                String reason = events.get(i).reason();
+                if (!reason.equals(claimReasons.put(row.broker, reason))) {
+                    failovers.remove(row.broker);
+                }
             } else if (note != null) {
                 BrokerEvent claim = claims.remove(row.broker);
                 if (claim != null && !note.event().isEmpty() && claim.detail.startsWith(note.master() + " ")) {

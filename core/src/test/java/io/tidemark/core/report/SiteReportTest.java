@@ -100,6 +100,23 @@ class SiteReportTest {
     }
 
     @Test
+    void theGainAfterAMasterWithoutThePluginIsNotAddedToAnEarlierFailover() {
+        SiteReport report = report(
+                observer(Verdict.UNPROTECTED, 48, 3),
+                "survivors: saved (master=s:1 skips=5 mode=full)",
+                "claim: s:1 is the master in epoch 7",
+                "resumed: saved (master=s:1 skips=0 mode=full repeats=30)",
+                "claim: s:1 is the master in epoch 5",
+                "takeover: resumed (event=promotion from=m:1 to=s:1 avoided=7 outcome=protected)",
+                "claim: s:1 is the master in epoch 5");
+        assertThat(report.failovers().rows())
+                .map(BrokerEvent::headline)
+                .containsExactly(
+                        "a served consumers at s:1; 0 repeats and 5 skips avoided",
+                        "a failed over from m:1 to s:1; 37 repeats avoided");
+    }
+
+    @Test
     void aConsumersFilterCannotPassForFacts() {
         BrokerNote note = BrokerNote.parse("filters: ' (master=x skips=5 mode=full group=other)' (group=billing)");
         assertThat(note.group()).isEqualTo("billing");

@@ -116,7 +116,14 @@ final class Roster {
         Seat seat = seats.get(report.address());
         return seat != null
                 && seat.report.equals(report)
+                && hasLiveMaster(nowMillis)
                 && (seat.previousSession.isEmpty() || nowMillis - seat.restartedMillis >= CATCH_UP_MILLIS);
+    }
+
+    /** Without one, a slave compares its table with offsets that no longer move, and finds nothing at stake. */
+    private boolean hasLiveMaster(long nowMillis) {
+        return seats.values().stream()
+                .anyMatch(seat -> new Verdicts.Heard(seat.report, nowMillis - seat.receivedMillis).isLiveMaster());
     }
 
     /** A member that first reports after another's last report is that member at a new address, as with a pod. */

@@ -140,6 +140,16 @@ class PilotTest {
     }
 
     @Test
+    void theStakeLeavesOutASlaveWhoseMasterDoesNotReport() {
+        report(100);
+        reportAsSlave("", "s:4001");
+        nowMillis += 10_000;
+        reportAsSlave("", "s:4001");
+
+        assertThat(node.checks().get(0).stake()).extracting("meanWithout").isEqualTo(50L);
+    }
+
+    @Test
     void aBrokerWithoutThePluginIsNotCoveredAndIsAnAlarmOnlyAfterThePilot() {
         LongStream.range(0, 6).forEach(i -> report(25));
         assertThat(node.verdicts())
@@ -224,9 +234,14 @@ class PilotTest {
     }
 
     private String kindAfterSlavesReport(String link) {
+        reportAsSlave("broker-b", link);
+        return node.verdicts().get(1).kind();
+    }
+
+    private void reportAsSlave(String broker, String link) {
         Forecast forecast = new Forecast(Verdict.UNPROTECTED, kind, "Cause", "", "slave", 0, -1, 0, 0, List.of());
         assertThat(node.report(
-                        "broker-b",
+                        broker,
                         new MemberReport(
                                 "s:1",
                                 session,
@@ -243,6 +258,5 @@ class PilotTest {
                                 Map.of(),
                                 null)))
                 .isTrue();
-        return node.verdicts().get(1).kind();
     }
 }

@@ -102,7 +102,8 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
         return unknown(
                 cleanly ? "stopped" : "vanished",
                 "Replica " + member + (cleanly ? " has been stopped." : " has vanished."),
-                "Start it again. If it is gone for good, run 'tidemark brokers retire " + broker + "'.");
+                "Start it again, or check its plug-in if it runs. If it is gone for good, run 'tidemark brokers retire "
+                        + broker + "'.");
     }
 
     private static Finding unknown(String kind, String cause, String remedy) {

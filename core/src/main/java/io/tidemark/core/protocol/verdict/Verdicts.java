@@ -48,6 +48,10 @@ public final class Verdicts {
         public boolean isLive() {
             return !report.stopping() && ageMillis < FRESH_MILLIS;
         }
+
+        public boolean isLiveMaster() {
+            return isLive() && report.forecast().isOfMaster();
+        }
     }
 
     private Verdicts(String broker, List<Heard> reports, Finding unclaimed) {
