@@ -33,7 +33,7 @@ jobs:
 
   chaos:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v5
         with:

@@ -8,12 +8,12 @@ import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * One run of a plan, at a site with the plug-in and at its stock twin. Each goes at its own pace, continues after a violation, and ends
- * early if it does not recover.
+ * One run of a plan, at a site with the plug-in and then at its stock twin. Together, they would starve each other on a small
+ * machine, and loads and writes would time out. Each continues after a violation, and ends early if it does not recover.
  */
 public final class Chaos implements Scenario {
 
@@ -21,12 +21,9 @@ public final class Chaos implements Scenario {
 
     private final Setup setup;
     private final Plan plan;
-    private final Sides<List<Result>> played = new Sides<>(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
-    private int compared;
+    private final Sides<List<Result>> played = new Sides<>(new ArrayList<>(), new ArrayList<>());
     private int passed;
     private int failed;
-    /** The twin need not go further than the other site has come. */
-    private volatile int playedWithPlugin = Integer.MAX_VALUE;
 
     public Chaos(Setup setup, Plan plan) {
         this.setup = setup;
@@ -62,53 +59,40 @@ public final class Chaos implements Scenario {
         stage.start(NODES, setup.release(), replication.nameServerSettings());
 
         try {
-            if (setup.topology() == Topology.DLEDGER) {
-                // Six members would starve each other on a small machine, and their writes would time out.
-                play(stage.side(BrokerKind.PLUGIN), replication, played.plugin());
-                stage.tidemark().cluster().killAll();
-                play(stage.side(BrokerKind.STOCK), replication, played.stock());
-            } else {
-                stage.sideBySide(side -> play(side, replication, side.hasPlugin() ? played.plugin() : played.stock()));
-            }
+            play(stage.side(BrokerKind.PLUGIN), replication, played.plugin());
+            stage.tidemark().cluster().killAll();
+            play(stage.side(BrokerKind.STOCK), replication, played.stock());
         } finally {
-            compare(stage.report(), played.plugin().size());
-            failed += playedWithPlugin < plan.size() ? 1 : 0;
+            compare(stage.report());
         }
     }
 
-    private List<Result> play(Side side, Replication replication, List<Result> results) throws Exception {
+    private void play(Side side, Replication replication, List<Result> results) throws Exception {
         try (Site site = new Site(side, setup, replication, plan.kinds().contains(FaultKind.FULL_DISK))) {
             SiteRun run = new SiteRun(site);
             for (Fault fault : plan.faults()) {
-                if (side.hasPlugin() || results.size() < playedWithPlugin) {
-                    results.add(run.survive(results.size() + 1, fault));
-                    compare(
-                            side.stage().report(),
-                            Math.min(played.plugin().size(), played.stock().size()));
-                }
+                results.add(run.survive(results.size() + 1, fault));
             }
             run.finish();
         } catch (IOException | RuntimeException e) {
             if (side.hasPlugin()) {
-                playedWithPlugin = results.size();
-
+                failed += results.size() < plan.size() ? 1 : 0;
                 throw e;
             }
             // A DLedger group that has lost queue entries may never recover.
             side.stage().report().note("stock: the twin ends, and excuses no later loss: " + e);
         }
-        return results;
     }
 
-    /** Judges the first faults, as far as that has not been done. */
-    private synchronized void compare(Report report, int faults) {
-        for (; compared < faults; compared++) {
-            Result result = played.plugin().get(compared);
+    /** Judges the faults that the site with the plug-in has recovered from. */
+    private void compare(Report report) {
+        for (int i = 0; i < played.plugin().size(); i++) {
+            Result result = played.plugin().get(i);
             List<String> lost =
-                    result.lostAgainst(played.stock().stream().skip(compared).findFirst());
+                    result.lostAgainst(played.stock().stream().skip(i).findFirst());
             if (!lost.isEmpty()) {
                 report.fail("%d. %s: lost against stock: %s"
-                        .formatted(compared + 1, plan.faults().get(compared), lost));
+                        .formatted(i + 1, plan.faults().get(i), lost));
             }
             if (lost.isEmpty() && result.keptPromises()) {
                 passed++;
