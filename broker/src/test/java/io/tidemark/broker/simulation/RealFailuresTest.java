@@ -286,6 +286,20 @@ class RealFailuresTest {
     }
 
     @Test
+    void aLoadThatWaitsForADeadMastersClaimAsksNothingOfTheOperator() {
+        List<String> trace = new ArrayList<>();
+        simulation = new Simulation(PLAIN_SLAVE, trace);
+        play(PRODUCE.with(100), WAIT, SET_LINK.with(2), PRODUCE.with(10), CONSUME.with(0), WAIT);
+        play(PRODUCE.with(10), CONSUME.with(0), PASS.with(2), CRASHES, ELECTION, WAIT);
+        assertThat(trace)
+                .filteredOn(line -> line.contains("offsets were not loaded"))
+                .singleElement()
+                .asString()
+                .contains("the previous master, a-0:10911, has stopped writing")
+                .doesNotContain("brokers forget");
+    }
+
+    @Test
     void aStrictMasterDeliversFromItsStandbyStateWithoutTidemark() {
         consumeOn(new Setup(
                 Setup.Replication.CONTROLLER, 1, false, true, false, false, Setup.Nodes.CURRENT, true, Setup.Bug.NONE));

@@ -246,14 +246,18 @@ final class Attachment {
 
         private long awaitClaim(Claim claim, Evidence evidence) throws IOException {
             boolean isLoading = status.state == Status.State.LOADING;
-            if (isLoading && claim.epoch == role.epoch && claimant.seemsSilent(claim)) {
+            boolean isSilent = claim.epoch == role.epoch && claimant.seemsSilent(claim);
+            if (isLoading && isSilent) {
                 preloader.takeFromSilentHolder(origin, tidemark, evidence);
             }
             String cause = "the broker name is claimed by " + claim.owner + " with epoch=" + claim.epoch
                     + "; if that broker is not the master, stop it and run: tidemark brokers forget NAME --execute";
             // A new master keeps delaying requests while it waits for a dead holder's claim to expire.
             if (isLoading && environment.nanos() - startedNanos < 2 * Status.DETACHED_NANOS) {
-                status.cause = cause;
+                status.cause = isSilent
+                        ? "the broker first makes sure that the previous master, " + claim.owner
+                                + ", has stopped writing"
+                        : cause;
                 updateBacklog();
                 return 10 * IDLE_MILLIS;
             }
