@@ -77,6 +77,10 @@ record LaggingSlave(Variant variant) implements Scenario {
         }
         if (variant == Variant.MANUAL) {
             Replication.MasterAndSlave.promote(slave);
+            // Watching the dead master leaves the load 0.5 s, so the stock twin must not boot at the same time.
+            if (!side.hasPlugin()) {
+                side.meet();
+            }
         }
         slave.launch();
         slave.awaitStarted();
@@ -91,6 +95,9 @@ record LaggingSlave(Variant variant) implements Scenario {
             side.stage().tidemark().cluster().start();
         }
         replicas.awaitClaim(slave);
+        if (variant == Variant.MANUAL && side.hasPlugin()) {
+            side.meet();
+        }
         traffic.start();
         Tally tally = side.finish(traffic, slave);
         traffic.killWith(slave);
