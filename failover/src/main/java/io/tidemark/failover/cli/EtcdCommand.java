@@ -42,7 +42,7 @@ final class EtcdCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FAULT", arity = "0..*", description = "F2, F4 or F5 (default: all three).")
+    @Parameters(paramLabel = "FAULT", arity = "0..*", description = "F2, F4, F5 or F43a (default: all four).")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -147,7 +147,7 @@ final class EtcdCommand implements Callable<Integer> {
         }
         return names.stream()
                 .map(name -> EtcdInjury.named(name)
-                        .orElseThrow(() -> wrong(name + ": etcd is measured with F2, F4 and F5 only")))
+                        .orElseThrow(() -> wrong(name + ": etcd is measured with F2, F4, F5 and F43a only")))
                 .toList();
     }
 

@@ -92,6 +92,11 @@ final class EtcdCluster implements AutoCloseable {
         return network.unplug(nodes.indexOf(node) + 1);
     }
 
+    /** Kills this node together with its host. */
+    Cut vanish(EtcdNode node) throws InterruptedException {
+        return network.vanish(nodes.indexOf(node) + 1, node.toString(), node::kill);
+    }
+
     private static EtcdNode awaitLeaderAmong(List<EtcdNode> asked) {
         return await("a leader of etcd")
                 .atMost(ClusterNode.PATIENCE)

@@ -31,12 +31,15 @@ public enum EtcdInjury {
     F5("leader unplugged: packets vanish, to nodes and clients") {
         @Override
         void strike(EtcdCluster cluster, EtcdNode leader, Meanwhile meanwhile) throws Exception {
-            try (Cut cut = cluster.unplug(leader)) {
-                meanwhile.run();
-                if (cut.dropped() == 0) {
-                    throw new IllegalStateException("no packet was dropped");
-                }
-            }
+            during(cluster.unplug(leader), meanwhile);
+        }
+    },
+    /** It goes with its host, and restarts. */
+    F43a("kill -9 of the leader, and its host vanishes") {
+        @Override
+        void strike(EtcdCluster cluster, EtcdNode leader, Meanwhile meanwhile) throws Exception {
+            during(cluster.vanish(leader), meanwhile);
+            cluster.start(leader);
         }
     };
 
@@ -54,6 +57,15 @@ public enum EtcdInjury {
 
     /** Makes the leader unavailable, and then restores it. */
     abstract void strike(EtcdCluster cluster, EtcdNode leader, Meanwhile meanwhile) throws Exception;
+
+    private static void during(Cut cut, Meanwhile meanwhile) throws Exception {
+        try (cut) {
+            meanwhile.run();
+            if (cut.dropped() == 0) {
+                throw new IllegalStateException("no packet was dropped");
+            }
+        }
+    }
 
     /** Returns a description for reports. */
     public String title() {

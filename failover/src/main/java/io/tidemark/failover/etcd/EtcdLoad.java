@@ -16,11 +16,16 @@ import org.awaitility.Awaitility;
 /**
  * Writers and readers of etcd, each with its own thread. Like Tidemark's clients in the same rounds, they send one operation
  * at a time through one node, and change the node after an error.
+ *
+ * <p>etcd drops a put that it forwarded to a dead leader, and lets its client time out. So each node also has a writer that
+ * stays with it and retries early. Otherwise the gap would be the clients' timeout instead of etcd's election.
  */
 final class EtcdLoad implements AutoCloseable {
 
     /** As in Tidemark's load. */
     private static final long AFTER_ERROR_NANOS = Duration.ofMillis(10).toNanos();
+
+    private static final Duration RETRY_AFTER = Duration.ofMillis(100);
 
     private final List<EtcdNode> nodes;
     private final LoadShape shape;
@@ -50,6 +55,7 @@ final class EtcdLoad implements AutoCloseable {
         for (int i = 0; i < shape.readers(); i++) {
             load.read(i, random.nextLong());
         }
+        nodes.forEach(node -> load.writeThrough(node, random.nextLong()));
         return load;
     }
 
@@ -89,6 +95,14 @@ final class EtcdLoad implements AutoCloseable {
         AtomicLong value = new AtomicLong();
         repeat("etcd-writer", number, random, node -> {
             node.put(key(number, random), value.incrementAndGet());
+            acknowledged.add(elapsedNanos());
+        });
+    }
+
+    private void writeThrough(EtcdNode only, long seed) {
+        AtomicLong value = new AtomicLong();
+        repeat("etcd-loyal-writer", 0, new Random(seed), any -> {
+            only.put("loyal-" + only, value.incrementAndGet(), RETRY_AFTER);
             acknowledged.add(elapsedNanos());
         });
     }

@@ -62,7 +62,9 @@ public final class FaultCatalog {
                 new Ipv6Members(),
                 new SilentResolver(),
                 new ChangedAddress(),
-                new FlippedBits());
+                new FlippedBits(),
+                new VanishedLeader(),
+                new VanishedFollower());
     }
 
     /** Returns the fault with this id, such as F2, including those that run only by name. */

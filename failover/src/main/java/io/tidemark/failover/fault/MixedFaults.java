@@ -52,7 +52,9 @@ final class MixedFaults implements Fault {
                 new ConnectionFlood(),
                 new StrandedLeader(),
                 new UnauthenticatedAdmin(),
-                new LateBatch());
+                new LateBatch(),
+                new VanishedLeader(),
+                new VanishedFollower());
     }
 
     @Override

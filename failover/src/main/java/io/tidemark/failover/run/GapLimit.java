@@ -9,6 +9,14 @@ public record GapLimit(Duration p50, Duration p99, Duration max) {
     public static final GapLimit LEADER_LOST =
             new GapLimit(Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ofSeconds(2));
 
+    /** When the leader goes with its host. */
+    public static final GapLimit LEADER_VANISHED =
+            new GapLimit(Duration.ofMillis(600), Duration.ofSeconds(1), Duration.ofSeconds(1));
+
+    /** When a follower goes with its host, and starts again: normal jitter, and never an election timeout. */
+    public static final GapLimit FOLLOWER_VANISHED =
+            new GapLimit(Duration.ofMillis(100), Duration.ofMillis(250), Duration.ofMillis(250));
+
     /** When a partitioned node rejoins: no more than normal jitter. */
     public static final GapLimit NODE_RETURNS =
             new GapLimit(Duration.ofMillis(100), Duration.ofMillis(100), Duration.ofMillis(100));

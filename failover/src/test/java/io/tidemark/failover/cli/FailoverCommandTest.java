@@ -74,7 +74,7 @@ class FailoverCommandTest {
         assertThat(execute("etcd", "F13", "--dir", directory.resolve("run").toString()))
                 .isEqualTo(2);
 
-        assertThat(err.toString()).contains("F13: etcd is measured with F2, F4 and F5 only");
+        assertThat(err.toString()).contains("F13: etcd is measured with F2, F4, F5 and F43a only");
         assertThat(directory).isEmptyDirectory();
     }
 

@@ -164,6 +164,36 @@ public final class NodeNetwork implements AutoCloseable {
         return unplug(node, "n" + node);
     }
 
+    /**
+     * Kills the node together with its host: its connections close, and then its address is silent until the cut is healed.
+     * The caller starts the node again.
+     */
+    public Cut vanish(ClusterNode node) throws InterruptedException {
+        return vanish(numberOf(node), node.name(), node::kill);
+    }
+
+    /** As {@link #vanish(ClusterNode)}, for any process in the network with this number. */
+    public Cut vanish(int node, String name, Kill kill) throws InterruptedException {
+        // Connection attempts are dropped first, so that none is refused however slowly the cut follows the kill.
+        NetworkCommand.nft(
+                namespace(node),
+                "add table inet vanishing",
+                "add chain inet vanishing input { type filter hook input priority 0; }",
+                "add rule inet vanishing input tcp flags & (syn | ack) == syn drop");
+        try {
+            kill.run();
+            return unplug(node, name + " killed and");
+        } finally {
+            NetworkCommand.nft(namespace(node), "delete table inet vanishing");
+        }
+    }
+
+    /** Kills a process, and waits for its exit. */
+    @FunctionalInterface
+    public interface Kill {
+        void run() throws InterruptedException;
+    }
+
     private Cut unplug(int node, String name) {
         List<Cut.Way> ways = new ArrayList<>(waysBetweenNodes(node));
         ways.add(fromClients(node));

@@ -144,7 +144,12 @@ public final class EtcdNode {
      * @throws IOException after a rejection or a timeout; the put may still be applied
      */
     void put(String key, long value) throws IOException {
-        call("/v3/kv/put", Map.of("key", base64(key), "value", base64(Long.toString(value))), RESPONSE_TIMEOUT);
+        put(key, value, RESPONSE_TIMEOUT);
+    }
+
+    /** As {@link #put(String, long)}, with another timeout. */
+    void put(String key, long value, Duration timeout) throws IOException {
+        call("/v3/kv/put", Map.of("key", base64(key), "value", base64(Long.toString(value))), timeout);
     }
 
     /** Reads a value, linearizably. */
