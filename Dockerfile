@@ -2,6 +2,7 @@
 #   scripts/package && docker build --tag tidemark .
 ARG JRE_IMAGE=eclipse-temurin:17-jre-noble
 ARG ROCKETMQ_VERSION=5.3.3
+ARG ROCKETMQ_IMAGE=apache/rocketmq:${ROCKETMQ_VERSION}
 
 FROM ${JRE_IMAGE} AS package
 ARG PACKAGE=target/tidemark-*.tar.gz
@@ -10,7 +11,7 @@ ADD ${PACKAGE} /unpacked/
 RUN mv -T /unpacked/* /opt/tidemark
 
 # A stock RocketMQ broker with the plug-in, for compose.yaml. Built only with --target broker.
-FROM apache/rocketmq:${ROCKETMQ_VERSION} AS broker
+FROM ${ROCKETMQ_IMAGE} AS broker
 ARG ROCKETMQ_VERSION
 COPY --from=package /opt/tidemark/plugins/ /home/rocketmq/rocketmq-${ROCKETMQ_VERSION}/lib/
 
