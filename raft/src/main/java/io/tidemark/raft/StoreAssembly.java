@@ -2,7 +2,6 @@ package io.tidemark.raft;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.error.ConnectionFailureException;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.FormatLevel;
@@ -67,7 +66,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 
 /**
@@ -183,7 +181,7 @@ final class StoreAssembly {
                 members,
                 leadership,
                 batcher,
-                peers::ask,
+                others::connectAndAsk,
                 new FormatCompatibility(
                         identity.initialFormatLevel(), () -> table.summary().formatLevel()),
                 Duration.ofMillis(settings.electionTimeoutMillis() + settings.electionJitterMillis()));
@@ -222,9 +220,7 @@ final class StoreAssembly {
         Duration park = Duration.ofMillis(settings.requestParkMillis());
         // A leader that is silent for an election timeout is replaced, so its responses are not awaited any longer.
         Duration orphanTimeout = Duration.ofMillis(settings.electionTimeoutMillis());
-        CommitForwarder.Link toLeader = (leader, request) -> rpc.connected(leader)
-                ? rpc.call(leader, request, ForwardReply.class, park)
-                : CompletableFuture.failedFuture(new ConnectionFailureException("connecting to " + leader));
+        CommitForwarder.Link toLeader = (leader, request) -> rpc.send(leader, request, ForwardReply.class, park);
         return new OffsetCommitBatcher(
                 new BatchLimits(
                         settings.proposalWindowEntries(),

@@ -5,8 +5,10 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RaftClientService;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.rpc.RaftRpc;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The current members other than this node. Each has two connections: JRaft's, and Tidemark's own, which carries
@@ -44,7 +46,13 @@ public final class OtherMembers implements PeerConnections.Peers {
 
     @Override
     public void connect(Endpoint peer) {
-        jraft().connect(peer);
+        jraft().checkConnection(peer, true);
+    }
+
+    /** As {@link PeerDirectory#ask}, for a node that may become a member. Its replicator will need JRaft's connection. */
+    public Optional<PeerStateReply> connectAndAsk(PeerId node) {
+        connect(node.getEndpoint());
+        return directory.ask(node);
     }
 
     /** Requests the peer's state. If Tidemark's own client is not connected, only starts connecting. */

@@ -10,16 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node connected to all other members, even as a follower that sends them nothing. Runs on its own thread.
- * Before JRaft requests a vote, it connects to the peer and waits for a ping while it holds its lock. Without an open
- * connection, a candidate would first block on connecting to the failed leader.
- *
- * <p>The thread also polls the state of connected members, and does so again after every connection attempt. Otherwise
- * slow attempts to reach hosts that are down would make the healthy members look unreachable.
+ * Keeps a node connected to all other members, even as a follower that sends them nothing, and polls their state. Runs on
+ * its own thread. A candidate requests votes only over open connections, so a missing one would cost an election timeout.
  */
 public final class PeerConnections implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnections.class);
+
+    /** A member that has just returned may be needed for the next election, so it is tried more often than polled. */
+    private static final int ATTEMPTS_PER_INTERVAL = 10;
 
     private final Peers peers;
     private final Duration interval;
@@ -37,17 +36,17 @@ public final class PeerConnections implements AutoCloseable {
 
         boolean isConnected(Endpoint peer);
 
-        /** Opens a connection; may block for a while. */
+        /** Starts to connect, without waiting. */
         void connect(Endpoint peer);
 
-        /** Requests the state of a connected member, without waiting. */
+        /** Requests the state of a member if it is connected, without waiting. */
         void ask(Endpoint peer);
     }
 
     /**
      * Creates the task, which runs after {@link #start}.
      *
-     * @param interval the delay between checks
+     * @param interval the delay between polls
      */
     public PeerConnections(Peers peers, Duration interval) {
         this.peers = peers;
@@ -60,39 +59,40 @@ public final class PeerConnections implements AutoCloseable {
 
     private void run() {
         try {
+            long pollNanos = System.nanoTime();
+            long delayNanos;
             do {
-                connectAll();
-            } while (!closed.await(interval.toMillis(), TimeUnit.MILLISECONDS));
+                boolean poll = System.nanoTime() - pollNanos >= 0;
+                if (poll) {
+                    pollNanos = System.nanoTime() + interval.toNanos();
+                }
+                delayNanos = check(poll) ? pollNanos - System.nanoTime() : interval.toNanos() / ATTEMPTS_PER_INTERVAL;
+            } while (!closed.await(delayNanos, TimeUnit.NANOSECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             LOG.warn("interrupted; from now on, connections to other members are opened on first use");
         }
     }
 
-    private void connectAll() {
+    /** Connects to the members that lack a connection, and returns whether there were none. */
+    private boolean check(boolean poll) {
         try {
-            peers.refreshTls();
             List<Endpoint> addresses = peers.addresses();
-            askConnected(addresses);
-            for (Endpoint peer : addresses) {
-                if (closed.getCount() == 0) {
-                    return;
-                }
-                if (!peers.isConnected(peer)) {
-                    peers.connect(peer);
-                    askConnected(addresses);
-                }
+            if (poll) {
+                peers.refreshTls();
+                addresses.forEach(peers::ask);
             }
+            List<Endpoint> missing =
+                    addresses.stream().filter(peer -> !peers.isConnected(peer)).toList();
+            missing.forEach(peers::connect);
+            return missing.isEmpty();
         } catch (RuntimeException e) {
             LOG.error("cannot check the connections to the other members; will retry", e);
+            return true;
         }
     }
 
-    private void askConnected(List<Endpoint> addresses) {
-        addresses.stream().filter(peers::isConnected).forEach(peers::ask);
-    }
-
-    /** Stops the thread. Waits for a connection attempt in progress, which takes at most a few seconds. */
+    /** Stops the thread. */
     @Override
     public void close() {
         closed.countDown();

@@ -31,7 +31,7 @@ public final class PeerDirectory {
     private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     /** The caller's own timeout, which {@link RaftRpc#call} requires. The RPC timeout normally expires first. */
-    private static final Duration WAIT_MAX = TIMEOUT.multipliedBy(2);
+    private static final Duration WAIT_MAX = TIMEOUT.multipliedBy(4);
 
     private final String groupId;
     private final RaftRpc rpc;
@@ -54,7 +54,7 @@ public final class PeerDirectory {
      * Creates the directory.
      *
      * @param appliedIndex this node's applied index
-     * @param executor runs background requests; may block while connecting
+     * @param executor runs background requests; may block
      */
     public PeerDirectory(String groupId, RaftRpc rpc, Members members, LongSupplier appliedIndex, Executor executor) {
         this.groupId = groupId;
@@ -65,7 +65,7 @@ public final class PeerDirectory {
     }
 
     /**
-     * Requests a peer's state and waits up to a second. Returns empty on failure, or if the peer is in another cluster.
+     * Requests a peer's state and waits up to two seconds. Returns empty on failure, or if the peer is in another cluster.
      */
     public Optional<PeerStateReply> ask(PeerId peer) {
         CompletableFuture<PeerStateReply> response =
@@ -85,7 +85,7 @@ public final class PeerDirectory {
     /** Requests a connected peer's state without waiting. The response appears in {@link #others}. */
     void refresh(PeerId peer) {
         long askedMillis = monotonicMillis();
-        var unused = rpc.call(peer.getEndpoint(), new PeerStateRequest(groupId), PeerStateReply.class, TIMEOUT)
+        var unused = rpc.send(peer.getEndpoint(), new PeerStateRequest(groupId), PeerStateReply.class, TIMEOUT)
                 .whenComplete((state, failure) -> {
                     if (state == null) {
                         LOG.debug("no response from {} to a background state request", peer, failure);

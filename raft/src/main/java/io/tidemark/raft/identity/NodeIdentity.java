@@ -185,7 +185,7 @@ public final class NodeIdentity implements AutoCloseable {
     /** Stops responding, and cancels an {@link #establish} in progress. */
     @Override
     public void close() {
-        peers.close();
+        peers.cancel();
         hellos.shutdown();
     }
 

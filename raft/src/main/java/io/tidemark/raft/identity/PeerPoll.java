@@ -7,7 +7,6 @@ import io.tidemark.raft.rpc.HelloRequest;
 import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.raft.start.StartCancelledException;
 import io.tidemark.raft.start.Troubles;
-import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -29,12 +27,11 @@ import org.slf4j.LoggerFactory;
  * report, because a joining node may be configured with a single member that is not the leader. Used by one thread at a
  * time; any thread may call {@link #cancel}.
  */
-final class PeerPoll implements AutoCloseable {
+final class PeerPoll {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerPoll.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final int MEMBERS_USUALLY = 4;
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
 
     /** The subject of the warning that says what the node is waiting for. */
@@ -43,7 +40,6 @@ final class PeerPoll implements AutoCloseable {
     private final IdentitySettings settings;
     private final RaftRpc rpc;
     private final Troubles troubles;
-    private final ExecutorService callers;
     private final CountDownLatch cancelled = new CountDownLatch(1);
 
     /** Members that the settings do not name. */
@@ -61,10 +57,6 @@ final class PeerPoll implements AutoCloseable {
         this.settings = settings;
         this.rpc = rpc;
         this.troubles = troubles;
-        // A call may block its thread while it connects, and one peer must not delay the others.
-        this.callers = Threads.pool(
-                "hello-" + rpc.address().getPort(),
-                Math.max(MEMBERS_USUALLY, settings.peers().size()));
     }
 
     /** Adds these members to future polls. */
@@ -106,16 +98,14 @@ final class PeerPoll implements AutoCloseable {
     }
 
     private void ask(Endpoint address, HelloRequest request, CountDownLatch open, Consumer<HelloReply> onResponse) {
-        callers.execute(() -> {
-            var unused = rpc.call(address, request, HelloReply.class, TIMEOUT).whenComplete((reply, error) -> {
-                if (error == null) {
-                    onResponse.accept(reply);
-                } else {
-                    LOG.debug("no response from address={}", address, error);
-                    failed(address, error);
-                }
-                open.countDown();
-            });
+        var unused = rpc.call(address, request, HelloReply.class, TIMEOUT).whenComplete((reply, error) -> {
+            if (error == null) {
+                onResponse.accept(reply);
+            } else {
+                LOG.debug("no response from address={}", address, error);
+                failed(address, error);
+            }
+            open.countDown();
         });
     }
 
@@ -156,12 +146,6 @@ final class PeerPoll implements AutoCloseable {
     /** Makes the current poll and all later polls fail. */
     void cancel() {
         cancelled.countDown();
-    }
-
-    @Override
-    public void close() {
-        cancel();
-        callers.shutdown();
     }
 
     private void requireNotCancelled() throws StartCancelledException {

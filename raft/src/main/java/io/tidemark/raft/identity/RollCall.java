@@ -4,15 +4,14 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
 import io.tidemark.raft.rpc.RaftRpc;
-import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -26,7 +25,7 @@ public final class RollCall {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** The caller's own timeout, which {@link RaftRpc#call} requires. The RPC timeout normally expires first. */
-    private static final Duration WAIT_MAX = TIMEOUT.multipliedBy(2);
+    private static final Duration WAIT_MAX = TIMEOUT.multipliedBy(4);
 
     private RollCall() {}
 
@@ -47,29 +46,22 @@ public final class RollCall {
     /** Polls these nodes in parallel, and returns those that responded and belong to a cluster. */
     public static List<Present> call(IdentitySettings own, RaftRpc rpc, Collection<Endpoint> nodes) {
         HelloRequest request = new HelloRequest(own.nodeId(), "", own.membersText());
-        List<Callable<Optional<Present>>> questions = new ArrayList<>();
-        for (Endpoint node : nodes) {
-            questions.add(() -> present(
-                    node,
-                    rpc.call(node, request, HelloReply.class, TIMEOUT)
-                            .get(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)));
-        }
-        ExecutorService callers = Threads.pool("roll-call", Math.max(1, nodes.size()));
+        Map<Endpoint, Future<HelloReply>> responses = new LinkedHashMap<>();
+        nodes.forEach(node -> responses.put(
+                node,
+                rpc.call(node, request, HelloReply.class, TIMEOUT)
+                        .orTimeout(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)));
         List<Present> present = new ArrayList<>();
-        try {
-            for (Future<Optional<Present>> response : callers.invokeAll(questions)) {
-                try {
-                    response.get().ifPresent(present::add);
-                } catch (ExecutionException e) {
-                    LOG.debug("no response", e);
-                }
+        responses.forEach((node, response) -> {
+            try {
+                present(node, response.get()).ifPresent(present::add);
+            } catch (ExecutionException e) {
+                LOG.debug("no response from {}", node, e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted while waiting for the other nodes", e);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for the other nodes", e);
-        } finally {
-            callers.shutdown();
-        }
+        });
         return present;
     }
 

@@ -37,7 +37,7 @@ public final class RaftOptionsFactory {
         options.setTimerPoolSize(2);
         // The default of 26 threads is too many for the responses of two peers.
         options.setRpcProcessorThreadPoolSize(8);
-        // Waiting longer than an election timeout for an unreachable peer would only delay the next election.
+        // A silent peer gets a new connection attempt this often, so a host that returns is soon reached.
         options.setRpcConnectTimeoutMs(settings.electionTimeoutMillis());
         return options;
     }

@@ -48,11 +48,6 @@ final class OneProbeRpcClient implements RpcClient {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns the wrapped client. */
-    RpcClient delegate() {
-        return client;
-    }
-
     @Override
     public void invokeAsync(
             Endpoint endpoint,

@@ -90,7 +90,7 @@ public final class PeerChannels implements PeerMessages {
         if (!hasChannels.test(to)) {
             return failed(member, channel, "the node is not known to support channels");
         }
-        return rpc.call(to, message, ChannelReply.class, timeout)
+        return rpc.send(to, message, ChannelReply.class, timeout)
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenCompose(reply -> reply.failure().isEmpty()
                         ? CompletableFuture.completedFuture(reply.body())

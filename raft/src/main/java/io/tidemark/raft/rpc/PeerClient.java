@@ -1,11 +1,13 @@
 package io.tidemark.raft.rpc;
 
+import static com.alipay.remoting.InvokeContext.BOLT_CRC_SWITCH;
+
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.DefaultConnectionManager;
-import com.alipay.remoting.Url;
+import com.alipay.remoting.RejectedExecutionPolicy;
+import com.alipay.remoting.RejectionProcessableInvokeCallback;
 import com.alipay.remoting.rpc.RpcClient;
-import com.alipay.remoting.rpc.RpcConnectionFactory;
-import com.alipay.remoting.rpc.protocol.RpcProtocolV2;
+import com.alipay.sofa.jraft.error.ConnectionFailureException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
@@ -14,48 +16,32 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelOption;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
-import java.util.List;
-import java.util.Map;
-import java.util.NoSuchElementException;
-import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * bolt's client without DNS lookups. It connects to the address that {@link PeerNames} has for a host, and closes a
- * connection once its host's name points elsewhere. The old address may be silent, or may belong to another node.
- * Its frames, and the responses to them, have a checksum. Thread-safe after {@link #init}.
+ * bolt's client, changed so that it never waits for a connection or a name. JRaft connects while it holds its node's or
+ * a replicator's lock, so one silent host would stall elections, reads and replication. Here a request without a
+ * connection fails at once with a {@link ConnectionFailureException}, and the {@link PeerConnector} connects in the
+ * background. Its frames, and the responses to them, have a checksum. Thread-safe after {@link #init}.
  */
 final class PeerClient extends BoltRpcClient {
 
-    /** The open connections, and those that are being opened. */
-    private final Map<Channel, Target> channels = new ConcurrentHashMap<>();
-
-    private PeerNames names = new PeerNames(InetAddress::getAllByName);
-    private ElectionTimeout electionTimeout = new ElectionTimeout(System::nanoTime);
-
-    private record Target(String host, InetAddress address) {}
-
-    PeerClient() {
-        super(new RpcClient());
-    }
+    private final PeerConnector connector;
+    private final ElectionTimeout electionTimeout;
+    private Duration connectTimeout = Duration.ZERO;
 
     /**
-     * Sets what all clients of a node share. Call before {@link #init}.
+     * Creates a client with what all clients of a node share.
      *
      * @param tls null for plain connections
      */
-    void configure(PeerNames shared, @Nullable PeerTls tls, ElectionTimeout timeout) {
-        electionTimeout = timeout;
-        names = shared;
+    PeerClient(PeerNames names, @Nullable PeerTls tls, ElectionTimeout electionTimeout) {
+        super(new RpcClient());
+        this.connector = new PeerConnector(getRpcClient(), names);
+        this.electionTimeout = electionTimeout;
         if (tls != null) {
             tls.secure(this);
         }
@@ -63,16 +49,37 @@ final class PeerClient extends BoltRpcClient {
 
     @Override
     public boolean init(RpcOptions options) {
-        options.setEnableRpcChecksum(true);
+        connectTimeout = Duration.ofMillis(options.getRpcConnectTimeoutMs());
+        options.setEnableBoltReconnect(false);
         boolean started = super.init(options);
-        // bolt creates its manager during start-up, and has no option for the factory.
-        DefaultConnectionManager manager =
-                (DefaultConnectionManager) getRpcClient().getConnectionManager();
-        Connector connector = new Connector();
-        connector.init(manager.getConnectionEventHandler());
-        manager.setConnectionFactory(connector);
-        names.addListener(this::closeOutdated);
+        connector.init(((DefaultConnectionManager) getRpcClient().getConnectionManager()).getConnectionEventHandler());
         return started;
+    }
+
+    /** As {@link PeerConnector#connect}. */
+    CompletableFuture<Connection> connect(Endpoint peer, Duration timeout) {
+        return connector.connect(peer, timeout);
+    }
+
+    @Override
+    public boolean checkConnection(Endpoint peer) {
+        return connector.usable(peer) != null;
+    }
+
+    @Override
+    public boolean checkConnection(Endpoint peer, boolean createIfAbsent) {
+        boolean usable = checkConnection(peer);
+        if (!usable && createIfAbsent) {
+            var unused = connect(peer, connectTimeout);
+        }
+        return usable;
+    }
+
+    /** Starts to connect, and fails. A node's only synchronous request is JRaft's ping of a peer without a connection. */
+    @Override
+    public Object invokeSync(Endpoint peer, Object request, @Nullable InvokeContext context, long timeoutMillis)
+            throws RemotingException {
+        throw notConnected(peer);
     }
 
     /** Reports followers' responses to the {@link ElectionTimeout}, and gives a heartbeat half of it, as JRaft intends. */
@@ -83,94 +90,67 @@ final class PeerClient extends BoltRpcClient {
             @Nullable InvokeContext context,
             InvokeCallback callback,
             long timeoutMillis)
-            throws InterruptedException, RemotingException {
-        if (request instanceof AppendEntriesRequest append) {
-            long millis = OneProbeRpcClient.isHeartbeat(append)
-                    ? electionTimeout.millis(Math.toIntExact(2 * timeoutMillis)) / 2
-                    : timeoutMillis;
-            super.invokeAsync(endpoint, request, context, new TimedAppend(append.getTerm(), callback), millis);
-        } else {
-            super.invokeAsync(endpoint, request, context, callback, timeoutMillis);
+            throws RemotingException {
+        Connection connection = connector.usable(endpoint);
+        if (connection == null) {
+            throw notConnected(endpoint);
+        }
+        int millis = Math.toIntExact(timeoutMillis);
+        if (request instanceof AppendEntriesRequest append && OneProbeRpcClient.isHeartbeat(append)) {
+            millis = electionTimeout.millis(2 * millis) / 2;
+        }
+        var checksum = new com.alipay.remoting.InvokeContext();
+        checksum.put(BOLT_CRC_SWITCH, true);
+        try {
+            getRpcClient().invokeWithCallback(connection, request, checksum, new Call(request, callback), millis);
+        } catch (com.alipay.remoting.exception.RemotingException e) {
+            throw new RemotingException(e);
         }
     }
 
-    private final class TimedAppend implements InvokeCallback {
+    private ConnectionFailureException notConnected(Endpoint peer) {
+        var unused = connect(peer, connectTimeout);
+        return new ConnectionFailureException("no usable connection to " + peer);
+    }
+
+    @Override
+    public void shutdown() {
+        connector.close();
+        super.shutdown();
+    }
+
+    /** A request in flight. */
+    private final class Call implements RejectionProcessableInvokeCallback {
         private final long sentNanos = System.nanoTime();
         private final long term;
         private final InvokeCallback callback;
 
-        TimedAppend(long term, InvokeCallback callback) {
-            this.term = term;
+        Call(Object request, InvokeCallback callback) {
+            this.term = request instanceof AppendEntriesRequest append ? append.getTerm() : 0;
             this.callback = callback;
         }
 
         @Override
-        public void complete(@Nullable Object result, @Nullable Throwable failure) {
+        public void onResponse(Object result) {
             if (result instanceof AppendEntriesResponse) {
                 electionTimeout.followerResponded(term, sentNanos);
             }
-            callback.complete(result, failure);
+            callback.complete(result, null);
         }
 
         @Override
-        public Executor executor() {
+        public void onException(Throwable failure) {
+            callback.complete(null, failure);
+        }
+
+        @Override
+        public Executor getExecutor() {
             return callback.executor();
         }
-    }
-
-    private void closeOutdated(String host, List<InetAddress> addresses) {
-        channels.forEach((channel, target) -> {
-            if (target.host().equals(host) && !addresses.contains(target.address())) {
-                ChannelFuture unused = channel.close();
-            }
-        });
-    }
-
-    private final class Connector extends RpcConnectionFactory {
-
-        Connector() {
-            super(new ConcurrentHashMap<>(), getRpcClient());
-        }
 
         @Override
-        public Connection createConnection(Url url) throws Exception {
-            // Only this version of this protocol has a checksum. All releases accept it.
-            url.setProtocol(RpcProtocolV2.PROTOCOL_CODE);
-            url.setVersion(RpcProtocolV2.PROTOCOL_VERSION_2);
-            return super.createConnection(url);
-        }
-
-        @Override
-        protected Channel doCreateConnection(String host, int port, int timeoutMillis) throws IOException {
-            InetAddress address = address(host);
-            // The address carries the host's name, against which TLS checks the certificate.
-            ChannelFuture connecting = bootstrap
-                    .clone()
-                    .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
-                    .connect(new InetSocketAddress(address, port));
-            Channel channel = connecting.channel();
-            channels.put(channel, new Target(host, address));
-            channel.closeFuture().addListener(closed -> channels.remove(channel));
-            if (!connecting.awaitUninterruptibly().isSuccess()) {
-                throw new IOException("cannot connect to " + address + " port " + port, connecting.cause());
-            }
-            try {
-                channel.pipeline().addBefore("decoder", "check", new PeerFrameCheck(false, System::nanoTime));
-            } catch (NoSuchElementException e) {
-                throw new IOException(address + " port " + port + " closed the connection at once", e);
-            }
-            return channel;
-        }
-
-        private InetAddress address(String host) throws ConnectException {
-            try {
-                return names.address(host);
-            } catch (UnknownHostException e) {
-                // No cause: JRaft reports "nothing was sent" only if the root cause is a ConnectException.
-                ConnectException failure = new ConnectException(e.getMessage());
-                failure.addSuppressed(e);
-                throw failure;
-            }
+        public RejectedExecutionPolicy rejectedExecutionPolicy() {
+            return RejectedExecutionPolicy.CALLER_HANDLE_EXCEPTION;
         }
     }
 }

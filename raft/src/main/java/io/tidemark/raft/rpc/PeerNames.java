@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -70,13 +70,11 @@ final class PeerNames {
         name(host).refresh();
     }
 
-    /** Starts a lookup if one is due. Waits up to {@code timeout} if the host's first lookup has not finished. */
-    void awaitFirstLookup(String host, Duration timeout) throws InterruptedException {
+    /** Starts a lookup if one is due. The result completes when the host's first lookup ends, or after the timeout. */
+    CompletableFuture<?> firstLookup(String host, Duration timeout) {
         Name name = name(host);
         name.refresh();
-        if (!name.literal && !name.firstLookup.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-            LOG.debug("the first lookup of host={} is still running", host);
-        }
+        return name.lookedUp.copy().completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private Name name(String host) {
@@ -87,7 +85,7 @@ final class PeerNames {
 
         final String host;
         final boolean literal;
-        final CountDownLatch firstLookup = new CountDownLatch(1);
+        final CompletableFuture<Boolean> lookedUp;
 
         // Guarded by this.
         private List<InetAddress> addresses = List.of();
@@ -98,6 +96,7 @@ final class PeerNames {
         Name(String host) {
             this.host = host;
             this.literal = isLiteral(host);
+            this.lookedUp = literal ? CompletableFuture.completedFuture(true) : new CompletableFuture<>();
         }
 
         synchronized InetAddress address() throws UnknownHostException {
@@ -136,6 +135,7 @@ final class PeerNames {
                 }
             } finally {
                 finished();
+                lookedUp.complete(true);
             }
         }
 
@@ -157,7 +157,6 @@ final class PeerNames {
         private synchronized void finished() {
             running = false;
             dueNanos = System.nanoTime() + REFRESH_NANOS;
-            firstLookup.countDown();
         }
     }
 }

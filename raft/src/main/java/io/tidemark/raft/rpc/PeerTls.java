@@ -52,7 +52,7 @@ public final class PeerTls {
 
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-    /** Closes idle connections of unauthenticated clients. JRaft gives up on an unresponsive node much sooner. */
+    /** Closes idle connections of unauthenticated clients. Long enough for the first handshake of a cold JVM. */
     private static final long HANDSHAKE_MILLIS_MAX = 5_000;
 
     /** How long closing a connection waits to flush the TLS close_notify message. */
@@ -126,7 +126,7 @@ public final class PeerTls {
     void accept(Channel channel) {
         SslHandler handler = current().accepting().newHandler(channel.alloc());
         channel.attr(ACCEPTED).set(handler);
-        begin(channel, handler, channel.remoteAddress(), HANDSHAKE_MILLIS_MAX);
+        begin(channel, handler, channel.remoteAddress());
     }
 
     /** Makes a client use TLS for all connections. Call before the client is started. */
@@ -168,8 +168,8 @@ public final class PeerTls {
         return contexts.current();
     }
 
-    private static void begin(Channel channel, SslHandler handler, SocketAddress node, long handshakeMillisMax) {
-        handler.setHandshakeTimeout(handshakeMillisMax, TimeUnit.MILLISECONDS);
+    private static void begin(Channel channel, SslHandler handler, SocketAddress node) {
+        handler.setHandshakeTimeout(HANDSHAKE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         handler.setCloseNotifyFlushTimeout(CLOSE_NOTICE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         handler.handshakeFuture().addListener(done -> {
             if (done.cause() instanceof NotSslRecordException) {
@@ -177,9 +177,9 @@ public final class PeerTls {
                 LOG.warn("cannot establish TLS with the node at {}: it does not use TLS", node);
             } else if (done.cause() instanceof SslHandshakeTimeoutException) {
                 LOG.warn(
-                        "TLS handshake with the node at {} timed out after {} ms: it may be starting, or" + " busy",
+                        "TLS handshake with the node at {} timed out after {} ms: it may be starting, or busy",
                         node,
-                        handshakeMillisMax);
+                        HANDSHAKE_MILLIS_MAX);
             } else if (done.cause() instanceof SSLException rejection && channel.remoteAddress() != null) {
                 // A refused connection has no remote address, and says nothing about TLS.
                 LOG.warn("cannot establish TLS with the node at {}: {}", node, rejection.getMessage());
@@ -189,7 +189,7 @@ public final class PeerTls {
     }
 
     /**
-     * Starts TLS on an outgoing connection once its host is known. Reports the connection to bolt as open only after
+     * Starts TLS on an outgoing connection once its host is known. Reports the connection as open only after
      * the handshake. Otherwise bolt would send requests earlier, and a failed handshake would leave their outcome
      * unknown.
      */
@@ -201,7 +201,7 @@ public final class PeerTls {
             InetSocketAddress node = (InetSocketAddress) remote;
             SslContext connecting = current().connecting();
             SslHandler handler = connecting.newHandler(context.alloc(), node.getHostString(), node.getPort());
-            begin(context.channel(), handler, remote, context.channel().config().getConnectTimeoutMillis());
+            begin(context.channel(), handler, remote);
             handler.handshakeFuture().addListener(agreed -> {
                 if (agreed.isSuccess()) {
                     promise.trySuccess();

@@ -3,12 +3,10 @@ package io.tidemark.raft.rpc;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
-import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.FileService;
 import com.alipay.sofa.jraft.util.Endpoint;
-import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
@@ -16,16 +14,12 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node's Raft port: one bolt server for JRaft's requests and Tidemark's own messages, and a client for Tidemark's
@@ -36,9 +30,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftRpc implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RaftRpc.class);
+    /** Short, because TCP repeats an ignored attempt only after a second, and a host that returns would wait for that. */
+    private static final int CONNECT_TIMEOUT_MILLIS = 500;
 
-    private static final int CONNECT_THREADS = 2;
     private static final int RAFT_THREADS = 8;
     private static final int CLI_THREADS = 2;
     private static final int REPLY_THREADS = 2;
@@ -50,12 +44,10 @@ public final class RaftRpc implements AutoCloseable {
     private final @Nullable PeerTls tls;
     private final MessageSerializer messages;
     private final RpcServer server;
-    private final RpcClient client;
+    private final PeerClient client;
     private final ExecutorService raftRequests;
     private final ExecutorService cliRequests;
     private final ExecutorService replies;
-    private final ExecutorService connects;
-    private final Set<Endpoint> connecting = ConcurrentHashMap.newKeySet();
 
     private volatile Supplier<? extends Collection<Endpoint>> members = List::of;
 
@@ -91,18 +83,17 @@ public final class RaftRpc implements AutoCloseable {
         this.raftRequests = Threads.pool("raft-rpc-" + address.getPort(), RAFT_THREADS);
         this.cliRequests = Threads.pool("raft-cli-" + address.getPort(), CLI_THREADS);
         this.replies = Threads.pool("raft-reply-" + address.getPort(), REPLY_THREADS);
-        this.connects = Threads.pool("raft-connect-" + address.getPort(), CONNECT_THREADS);
         PeerServer.Admission admission =
                 tls == null ? (connection, request) -> true : new PeerAdmission(() -> members.get())::admits;
         PeerServer bolt = new PeerServer(listenAddress.host(), listenAddress.port(), tls, admission, electionTimeout);
         this.server = new BoltRpcServer(bolt);
         RaftRpcServerFactory.addRaftRequestProcessors(server, raftRequests, cliRequests);
-        this.client = RpcFactoryHelper.rpcFactory().createRpcClient(this::configure);
+        this.client = newClient();
     }
 
-    /** Gives a new client this node's TLS setup and resolved names. */
-    void configure(RpcClient created) {
-        ((PeerClient) created).configure(names, tls, electionTimeout);
+    /** Creates a client with this node's TLS setup and resolved names. */
+    PeerClient newClient() {
+        return new PeerClient(names, tls, electionTimeout);
     }
 
     /** Lets the election timeout adapt to a group's messages. See {@link ElectionTimeout#watchSite}; the check must not block. */
@@ -127,7 +118,9 @@ public final class RaftRpc implements AutoCloseable {
 
     /** Allows calls to other nodes, without listening. */
     public synchronized void startClient() {
-        client.init(new RpcOptions());
+        RpcOptions options = new RpcOptions();
+        options.setRpcConnectTimeoutMs(CONNECT_TIMEOUT_MILLIS);
+        client.init(options);
         clientStarted = true;
     }
 
@@ -180,48 +173,39 @@ public final class RaftRpc implements AutoCloseable {
     }
 
     /**
-     * Sends a request to another node. Requests to one node are sent in call order. If there is no connection, the call
-     * blocks for up to {@code timeout} for the first lookup of a name, and again while it connects; see {@link #connected}.
+     * Sends a request to another node, or fails at once if that node is not {@link #connected}. Requests to one node are
+     * sent in call order. Never blocks.
      *
      * @return the response or the failure, completed on a thread of this class, which must not be blocked. After a
      *     failure, the other node may or may not have received the request, unless the cause is a
      *     {@link com.alipay.sofa.jraft.error.ConnectionFailureException}. The caller needs its own timeout, because
      *     bolt does not report a response that it cannot decode
      */
-    public <R> CompletableFuture<R> call(Endpoint to, Object request, Class<R> reply, Duration timeout) {
+    public <R> CompletableFuture<R> send(Endpoint to, Object request, Class<R> reply, Duration timeout) {
         messages.allow(request.getClass());
         messages.allow(reply);
         CompletableFuture<R> response = new CompletableFuture<>();
         try {
-            names.awaitFirstLookup(to.getIp(), timeout);
             client.invokeAsync(to, request, null, new ReplyCallback<>(reply, response, replies), timeout.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            response.completeExceptionally(e);
         } catch (RemotingException | RuntimeException e) {
             response.completeExceptionally(e);
         }
         return response;
     }
 
+    /**
+     * As {@link #send}, but first connects if necessary, and so promises no order. The first lookup of the node's name, the
+     * connection and the response may each take the timeout. Never blocks.
+     */
+    public <R> CompletableFuture<R> call(Endpoint to, Object request, Class<R> reply, Duration timeout) {
+        names.refresh(to.getIp());
+        return client.connect(to, timeout).thenComposeAsync(open -> send(to, request, reply, timeout), replies);
+    }
+
     /** Whether there is a connection to this node. If not, starts connecting in the background. Never blocks. */
     public boolean connected(Endpoint to) {
         names.refresh(to.getIp());
-        if (client.checkConnection(to)) {
-            return true;
-        }
-        if (connecting.add(to)) {
-            connects.execute(() -> {
-                try {
-                    if (!client.checkConnection(to, true)) {
-                        LOG.debug("cannot connect to {}", to);
-                    }
-                } finally {
-                    connecting.remove(to);
-                }
-            });
-        }
-        return false;
+        return client.checkConnection(to, true);
     }
 
     @Override
@@ -236,6 +220,5 @@ public final class RaftRpc implements AutoCloseable {
         raftRequests.shutdown();
         cliRequests.shutdown();
         replies.shutdown();
-        connects.shutdown();
     }
 }
