@@ -1,5 +1,6 @@
-# A stock RocketMQ broker whose init container adds the plug-in. Copy the init container, the volume, its mount and
-# -Dtidemark.servers into your brokers' pods. The addresses are those of a release "tidemark" in the namespace "default".
+# A stock RocketMQ broker whose init container adds the plug-in. Copy the init container, the volumes, their mounts and
+# JAVA_OPT_EXT into your brokers' pods. The addresses are those of a release "tidemark" in the namespace "default".
+# Without TLS and accounts, leave out the Secret and the last three properties. See docs/operating/kubernetes.md.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -39,12 +40,22 @@ spec:
           value: "-Dtidemark.servers=\
             tidemark-0.tidemark-headless.default.svc.cluster.local:10911,\
             tidemark-1.tidemark-headless.default.svc.cluster.local:10911,\
-            tidemark-2.tidemark-headless.default.svc.cluster.local:10911"
+            tidemark-2.tidemark-headless.default.svc.cluster.local:10911
+            -Dtidemark.tlsTrust=/etc/tidemark/ca.crt
+            -Dtidemark.account=broker
+            -Dtidemark.secretKeyFile=/etc/tidemark/broker.secret"
       volumeMounts:
         # subPath adds one file to lib/ without hiding the broker's own jars.
         - name: tidemark-plugin
           subPath: tidemark-broker.jar
           mountPath: /home/rocketmq/rocketmq-5.3.3/lib/tidemark-broker.jar
+        - name: tidemark-broker
+          mountPath: /etc/tidemark
+          readOnly: true
   volumes:
     - name: tidemark-plugin
       emptyDir: {}
+    - name: tidemark-broker
+      secret:
+        secretName: tidemark-broker
+        defaultMode: 0440

@@ -159,6 +159,7 @@ class ChartTest {
         assertThat(System.getProperty("tidemark.package")).endsWith(image.replace(':', '-') + ".tar.gz");
         assertThat(broker.at("/spec/initContainers/0/image").asText()).isEqualTo(image);
         assertThat(broker.at("/spec/containers/0/env").findValuesAsText("value"))
+                .flatMap(value -> List.of(value.split(" ", -1)))
                 .contains("-Dtidemark.servers="
                         + release.environment(NODES, "pod").get("TIDEMARK_SERVERS"));
     }
