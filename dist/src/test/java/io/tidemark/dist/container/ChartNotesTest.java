@@ -34,22 +34,27 @@ class ChartNotesTest {
                 """);
     }
 
-    /** The stand-in for kubectl fails once, as "kubectl exec" does until the new pod runs. */
+    /** The stand-in for kubectl first shows the old pod. It then fails once, as "kubectl exec" does until the new pod runs. */
     @Test
     void theCommandReplacesThePodsWaitsForOneAndBootstrapsOnce() throws IOException {
         String notes = notes("--is-upgrade");
         assertThat(notes).contains("kubectl delete pod", "lost its data");
         String command = notes.substring(notes.indexOf("kubectl delete pod")).split("\n\n", -1)[0];
         String kubectl = """
-                sleep() { :; }
+                old=Terminating
+                sleep() { old=; }
                 calls=0
-                kubectl() { echo "$*"; calls=$((calls + 1)); [ $calls != 2 ]; }
+                kubectl() {
+                    if [ $1 = get ]; then echo $old; return; fi
+                    echo "$*"; calls=$((calls + 1)); [ $calls != 2 ]
+                }
                 """;
 
         assertThat(Tools.run("sh", "-c", kubectl + command).lines())
                 .containsExactly(
                         "delete pod --namespace default --selector app.kubernetes.io/name=tidemark,"
-                                + "app.kubernetes.io/instance=tidemark,app.kubernetes.io/component=node",
+                                + "app.kubernetes.io/instance=tidemark,app.kubernetes.io/component=node --wait=false",
+                        "Terminating",
                         "exec --namespace default tidemark-0 -- true",
                         "exec --namespace default tidemark-0 -- true",
                         "exec --namespace default tidemark-0 -- " + BOOTSTRAP + " --timeout 600");
