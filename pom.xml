@@ -120,6 +120,12 @@
         <nullaway.version>0.14.3</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
+        <!-- The programs that scripts/test-chart takes from conda-forge. -->
+        <coredns.version>1.8.4</coredns.version>
+        <etcd.version>3.4.16</etcd.version>
+        <helm.version>4.2.0</helm.version>
+        <kubernetes.version>1.34.3</kubernetes.version>
+
         <!-- Supplied by the publisher; see docs/internals/publishing.md. -->
         <publish.url/>
         <publish.scm.connection/>

@@ -1,6 +1,7 @@
 package io.tidemark.dist.container;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.tidemark.client.Credentials;
 import io.tidemark.client.TidemarkClient;
@@ -16,16 +17,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
- * An application that runs in a container, with the command line's variables. Each of its commits creates a position, so
- * no later commit can hide a lost one. For each line of input, it reads back all acknowledged commits and prints
- * "verified LINE". It exits with an error if one is missing.
+ * The load of scripts/test-chart, which runs in a pod with the command line's variables. Each of its commits creates a
+ * position, so no later commit can hide a lost one. For each line of input, it reads back all acknowledged commits and
+ * prints a report in JSON. The report's failures and longest gap are those since the previous report.
  */
 final class CheckedLoad {
 
     private static final int COMMITS_BETWEEN_CHECKS_MIN = 20;
-    private static final int PAUSE_MILLIS = 20;
+    private static final int PAUSE_MILLIS = 50;
 
     private final TidemarkClient client;
     private final List<Position> acknowledged = new ArrayList<>();
@@ -46,49 +48,47 @@ final class CheckedLoad {
         }
     }
 
-    private void run(BufferedReader input) throws IOException, InterruptedException {
+    private void run(BufferedReader input) throws IOException, InterruptedException, TidemarkException {
         while (true) {
+            int failed = 0;
+            long gapNanosMax = 0;
             int goal = acknowledged.size() + COMMITS_BETWEEN_CHECKS_MIN;
             while (acknowledged.size() < goal || !input.ready()) {
-                commit();
-                Thread.sleep(PAUSE_MILLIS);
+                long began = System.nanoTime();
+                while (!commit()) {
+                    failed++;
+                }
+                gapNanosMax = Math.max(gapNanosMax, System.nanoTime() - began);
             }
-            while (!verify()) {
-                Thread.sleep(PAUSE_MILLIS);
-            }
-            System.out.println("verified " + input.readLine() + ": " + acknowledged.size() + " of " + attempts
-                    + " commits were acknowledged");
+            System.out.printf(
+                    "{\"check\":\"%s\",\"acknowledged\":%d,\"lost\":%d,\"failed\":%d,\"gapMillisMax\":%d}%n",
+                    input.readLine(), acknowledged.size(), countLost(), failed, NANOSECONDS.toMillis(gapNanosMax));
         }
     }
 
-    private void commit() {
+    /** Returns whether the commit was acknowledged. */
+    private boolean commit() throws InterruptedException {
+        Thread.sleep(PAUSE_MILLIS);
         attempts++;
         Position position = new Position(PositionKey.of("", "topic" + attempts, "load", 0), attempts);
         try {
             client.commit(position);
             acknowledged.add(position);
+            return true;
         } catch (TidemarkException e) {
             System.out.println("not acknowledged: " + e);
+            return false;
         }
     }
 
-    /** Returns false if the cluster could not be read. */
-    private boolean verify() {
-        List<Optional<Long>> expected = acknowledged.stream()
-                .map(position -> Optional.of(position.offset()))
-                .toList();
-        try {
-            List<Optional<Long>> stored = client.fetchAll(
-                            acknowledged.stream().map(Position::key).toList())
-                    .offsets();
-            if (!stored.equals(expected)) {
-                throw new AssertionError("acknowledged " + expected + ", but read " + stored);
-            }
-            return true;
-        } catch (TidemarkException e) {
-            System.out.println("not read: " + e);
-            return false;
-        }
+    private long countLost() throws TidemarkException {
+        List<Optional<Long>> stored = client.fetchAll(
+                        acknowledged.stream().map(Position::key).toList())
+                .offsets();
+        return IntStream.range(0, acknowledged.size())
+                .filter(i ->
+                        !stored.get(i).equals(Optional.of(acknowledged.get(i).offset())))
+                .count();
     }
 
     private static Path file(String variable) {

@@ -82,10 +82,4 @@ record Release(List<JsonNode> objects) {
         }
         return environment;
     }
-
-    /** Returns the name that Kubernetes's DNS gives a pod of the StatefulSet. */
-    String hostOf(String podName) {
-        return podName + "."
-                + only("StatefulSet").requiredAt("/spec/serviceName").asText() + ".default.svc.cluster.local";
-    }
 }

@@ -1,0 +1,265 @@
+# shellcheck shell=bash
+# The steps of scripts/test-chart. Each begins with the release that the last one left. Source this file after setting $root.
+
+# shellcheck source=scripts/lib/toolchain.sh
+source "${root:?}/scripts/lib/toolchain.sh"
+# shellcheck source=scripts/lib/kubernetes/cluster.sh
+source "$root/scripts/lib/kubernetes/cluster.sh"
+# shellcheck source=scripts/lib/kubernetes/manual.sh
+source "$root/scripts/lib/kubernetes/manual.sh"
+# shellcheck source=scripts/lib/kubernetes/checks.sh
+source "$root/scripts/lib/kubernetes/checks.sh"
+
+readonly domain=tidemark-headless.default.svc.cluster.local example=charts/tidemark/examples/broker.yaml
+
+steps_of() { # PART
+    case $1 in
+    installation) echo repairs_a_failed_installation installs_with_tls_and_accounts ;;
+    restarts)
+        echo survives_the_deletion_of_the_leader survives_the_kill_of_the_leader evicts_one_pod_at_a_time
+        echo upgrades_one_pod_at_a_time runs_the_example_broker
+        ;;
+    changes) echo replaces_a_lost_volume changes_the_number_of_nodes changes_the_volumes ;;
+    outages)
+        echo resumes_after_an_uninstall recovers_from_one_volume the_load_notices_a_lost_offset
+        echo backs_up_on_schedule restores_after_the_loss_of_all_volumes
+        ;;
+    esac
+}
+
+prepare() { # INPUTS
+    local version
+    version=$(project_version "$root")
+    cp -R "$root/charts" .
+    images import "$1/node.tar"
+    images import "$1/rocketmq.tar"
+    images tag localhost/tidemark-test/node:latest {localhost,docker.io/library}/"tidemark:$version" localhost/tidemark:next
+    images tag localhost/tidemark-test/rocketmq:latest "docker.io/$(grep -o 'apache/rocketmq:.*' $example)"
+    kubectl create configmap load --from-file "$1/io/tidemark/dist/container"
+    kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
+    fails_with 'violates PodSecurity' kubectl run unrestricted --image localhost/pause:test
+}
+
+# Runs the manual's installation for a small cluster, with further options.
+install_release() { # OPTION...
+    local small
+    small=$(quoted '--set antiAffinity.mode=preferred,resources.requests.cpu=250m')
+    block Install | sed "/port-forward/d; s/REGISTRY/localhost/; /^helm install/s|$| $small --set image.pullPolicy=Never $*|" | run_commands
+}
+
+upgrade_release() { # VALUES
+    helm upgrade tidemark charts/tidemark --reuse-values --set "$1"
+}
+
+repairs_a_failed_installation() {
+    local forwarder
+    fails_with 'INSTALLATION FAILED' install_release --set image.tag=wrong --timeout 10s
+    await pods 'length == 3 and all(.status.containerStatuses[0].state.waiting.reason == "ErrImageNeverPull")'
+    upgrade_release image.tag=
+    quoted 'helm get notes tidemark' | run_commands | sed -n '/kubectl delete pod/,/^$/p' | run_commands
+    await_healthy
+
+    bash -c "exec $(block Install | grep port-forward)" &
+    forwarder=$!
+    await prints '<title>Tidemark' curl --fail --silent --location http://127.0.0.1:10913/
+    kill $forwarder
+
+    follow Uninstall 1
+    follow Uninstall 2
+    await prints '^$' kubectl get pods,pvc --output name
+}
+
+installs_with_tls_and_accounts() {
+    local names account
+    names=$(printf "DNS:tidemark-%d.$domain," {0..4})
+    make_certificate . /CN=tidemark "${names%,}"
+    make_certificate raft /CN=tidemark "${names%,}"
+    for account in ops broker; do openssl rand -base64 24 >$account.secret; done
+    printf '%s\n' "ops.secretKey=$(<ops.secret)" 'ops.*@*=ADMIN' "broker.secretKey=$(<broker.secret)" broker.brokers=broker-a >accounts.conf
+    follow 'TLS and accounts' 1
+    block 'TLS and accounts' 2 >secured.yaml
+
+    install_release --values secured.yaml --set logFormat=json,tls.client.requireCertificate=true
+
+    kubectl wait --for=condition=Complete job/tidemark-bootstrap
+    await_healthy
+    start_load
+}
+
+survives_the_deletion_of_the_leader() {
+    local pod
+    pod=$(leader)
+    kubectl logs --follow "$pod" >deleted.log &
+    kubectl delete pod "$pod" --wait=false
+    wait $!
+    # Every line must be JSON, from the start to the stop.
+    jq -es 'map(.message // empty) | any(test("listens on")) and all(test("is not a setting") | not)' deleted.log
+    await_healthy
+    check_service
+}
+
+# The node transfers no leadership, and its address goes silent. The commit in flight may have an unknown outcome.
+survives_the_kill_of_the_leader() {
+    local pod container
+    pod=$(leader)
+    container=$(kubectl get pod "$pod" --output 'jsonpath={.status.containerStatuses[0].containerID}')
+    ctr --namespace k8s.io tasks kill --signal KILL "${container#containerd://}"
+    kubectl delete pod "$pod" --now --wait=false
+    await_healthy
+    check_service 1
+}
+
+upgrades_one_pod_at_a_time() {
+    upgrade_release image.tag=next,tls.client.requireCertificate=false
+    kubectl rollout status statefulset/tidemark --timeout 10m
+    await_healthy
+    pods 'all(.spec.containers[0].image == "localhost/tidemark:next")'
+    check_service
+}
+
+mqadmin() { # ARGUMENT...
+    kubectl exec broker-a --container broker -- sh mqadmin "$@"
+}
+
+runs_the_example_broker() {
+    kubectl create --filename $example --dry-run=client --output json | jq '
+        .metadata = {name: "namesrv", labels: {app: "namesrv"}}
+        | del(.spec | .initContainers, .volumes, .containers[0].env, .containers[0].volumeMounts)
+        | .spec.containers[0].args = ["sh", "mqnamesrv"]' | kubectl create --filename -
+    kubectl create service clusterip namesrv --clusterip None
+    await prints 'boot success' kubectl logs namesrv
+
+    follow 'Connect brokers and applications'
+
+    await prints 'boot success' kubectl logs broker-a
+    await prints success mqadmin updateTopic -c DefaultCluster -t orders -r 1 -w 1
+    prints success mqadmin updateSubGroup -c DefaultCluster -g billing
+    await prints SEND_OK mqadmin sendMessage -t orders -p first
+    # An offset travels from the broker to Tidemark, and a reset travels back.
+    mqadmin resetOffsetByTime -g billing -t orders -s now
+    await prints '^broker-a,orders,billing,0,1,' tidemark offsets get --broker broker-a --group billing --output csv
+    tidemark offsets reset --broker broker-a --group billing --topic orders --to-offset 0 --execute
+    await prints '"orders@billing":\{0:0\b' kubectl exec broker-a --container broker -- cat /home/rocketmq/store/config/consumerOffset.json
+    await prints '^broker-a +PROTECTED' tidemark brokers list
+    kubectl delete pod broker-a namesrv --now
+    check_service
+}
+
+evict() { # POD
+    echo "{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"$1\"}}" |
+        kubectl create --raw "/api/v1/namespaces/default/pods/$1/eviction" --filename -
+}
+
+evicts_one_pod_at_a_time() {
+    evict tidemark-1
+    fails_with 'disruption budget' evict tidemark-2
+    await_healthy
+    check_service
+}
+
+replaces_a_lost_volume() {
+    quoted 'kubectl delete pvc/data-tidemark-1 pod/tidemark-1 --wait=false' | run_commands
+    await_waiting tidemark-1 'must not vote'
+
+    follow 'A pod lost its volume'
+
+    await_healthy
+    kubectl logs --selector app.kubernetes.io/component=node --tail -1 | jq -es 'any(.audit.account == "ops")'
+    check_service
+}
+
+changes_the_number_of_nodes() {
+    follow 'Change the number of nodes' 1
+    await_healthy 5
+    check_service
+
+    fails_with 'would delete the pods tidemark-3, tidemark-4' upgrade_release replicas=3
+    follow 'Change the number of nodes' 2
+    kubectl rollout status statefulset/tidemark --timeout 10m
+    await_healthy
+    check_service
+}
+
+# Local volumes cannot grow, so this checks only the claims and the template.
+changes_the_volumes() {
+    local before
+    before=$(pods 'map(.metadata.uid)')
+    follow 'Grow the volumes'
+    follow 'Change the storage class' 1
+    kubectl rollout status statefulset/tidemark --timeout 10m
+    pods "map(.metadata.uid) == $before"
+
+    follow 'Change the storage class' 2
+
+    await_healthy
+    prints '^fast-ssd 20Gi$' kubectl get pvc data-tidemark-2 --output 'jsonpath={.spec.storageClassName} {.spec.resources.requests.storage}'
+    check_service
+}
+
+resumes_after_an_uninstall() {
+    follow Uninstall 1
+    install_release --values secured.yaml
+    kubectl wait --for=condition=Complete job/tidemark-bootstrap --timeout 2m
+    await_healthy
+    check_offsets
+}
+
+lose_volumes() { # POD...
+    kubectl delete "${@/#/pvc/data-}" "${@/#/pod/}" --wait=false
+    await pods 'length == 3 and all(.status.phase == "Running" and .metadata.deletionTimestamp == null)'
+}
+
+# The survivor was the leader, so it has every acknowledged commit.
+recovers_from_one_volume() {
+    local recover
+    recover=$(quoted 'tidemark recover --lose-acknowledged-commits --execute')
+    tidemark leader transfer tidemark-0 --execute
+    lose_volumes tidemark-{1,2}
+
+    block 'All pods lost their volumes' 1 | sed "/kubectl cp/d; s/tidemark restore .*/$recover/" | run_commands
+    follow 'All pods lost their volumes' 2
+
+    await_healthy
+    check_offsets
+}
+
+# Shows that the check of the other steps can fail.
+the_load_notices_a_lost_offset() {
+    tidemark offsets delete --group load --topic topic20 --execute
+    fails_with '"lost":1,' check_offsets
+}
+
+# Ends the load first, so that the backup must have all offsets.
+backs_up_on_schedule() {
+    local volume
+    kubectl delete pod load
+    kubectl create --filename - <<EOF
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: backups}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+EOF
+    upgrade_release 'backup.claimName=backups,backup.schedule=* * * * *,backup.keep=1'
+    await prints '^1 1' kubectl get jobs --selector app.kubernetes.io/component=backup --output 'jsonpath={.items[*].status.succeeded}'
+    volume=/volumes/$(kubectl get pvc backups --output 'jsonpath={.spec.volumeName}')
+    prints '^x$' find "$volume" -name '*.json' -printf x
+}
+
+offsets_of_load() {
+    tidemark offsets get --group load --output json | jq -ec '.[] | [.topic, .offset]' | sort
+}
+
+restores_after_the_loss_of_all_volumes() {
+    local pod
+    offsets_of_load >before.json
+    lose_volumes tidemark-{0..2}
+    for pod in tidemark-{0..2}; do await_waiting "$pod" 'found no cluster'; done
+    fails_with 'exit code 3' tidemark groups list
+
+    follow 'Fetch a backup'
+    follow 'All pods lost their volumes' 1
+    follow 'All pods lost their volumes' 2
+
+    await_healthy
+    offsets_of_load | cmp before.json -
+}
