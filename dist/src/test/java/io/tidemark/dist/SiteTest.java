@@ -99,6 +99,18 @@ class SiteTest {
     }
 
     @Test
+    void manualsStepsByHandHaveTheSettingsOfTheScript() throws IOException {
+        run("cp -a site three; bin/site three --nodes 10.0.0.2,10.0.0.3; " + INSTALL.replace("site/", "three/"));
+
+        String installed =
+                run("sed -nE 's|=/.*/|=/etc/rocketmq/|; s|/secret|/broker.secret|; /^tidemark/p' mq/conf/broker.conf");
+
+        assertThat(MarkdownPage.read(directory.resolve("docs/using/broker-plugin.md"))
+                        .commands())
+                .containsSequence(installed.lines().toList());
+    }
+
+    @Test
     void earlierInstallationKeepsItsModeAndLosesItsJar() throws IOException {
         Files.writeString(conf, "tidemarkServers=a:1,\\\n  b:1\nbrokerName=broker-a\ntidemarkStrict=true\n");
 
