@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, faults, scenarios-1, scenarios-2, scenarios-3, scenarios-4]
+        part: [tests, faults, scenarios-1, scenarios-2, scenarios-3, scenarios-4, image]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -29,6 +29,8 @@ jobs:
             target/failover/report.md
             target/failover/**/*.log
             target/scenarios/**/*.log
+            target/test-image/*.log
+            target/test-image/*/*.log
             fuzz/target/crash-*
 
   chaos:
@@ -67,15 +69,15 @@ jobs:
           name: mutations
           path: broker/target/pit-reports
 
-  image:
+  docker:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
-      - run: scripts/test-image
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/test-image --docker
 
   scan:
     runs-on: ubuntu-24.04

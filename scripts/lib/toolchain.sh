@@ -96,3 +96,8 @@ need_build_tools() {
 project_version() { # ROOT
     sed -n 's:^    <version>\(.*\)</version>$:\1:p' "$1/pom.xml"
 }
+
+# Prints "RUN FAILURES ERRORS SKIPPED" for each module. Its totals are the only "Tests run" line without a time.
+maven_totals() { # LOG
+    sed -nE 's/^\[[A-Z]+\] Tests run: ([0-9]+), Failures: ([0-9]+), Errors: ([0-9]+), Skipped: ([0-9]+)(, Flakes: [0-9]+)?$/\1 \2 \3 \4/p' "$1"
+}
