@@ -25,6 +25,7 @@ final class FullTable {
         try (TidemarkClient client = TidemarkClient.builder()
                 .servers(servers)
                 .deadline(Duration.ofMinutes(1))
+                .resendUnknown(true)
                 .build()) {
             int batches = fill(client);
             for (int move = 1; move <= MOVES; move++) {
