@@ -75,7 +75,13 @@ final class ComposeProject implements AfterEachCallback {
 
     ProcessBuilder shell(String commands, Duration limit) {
         boolean podman = System.getProperty("tidemark.test.engine").equals("podman");
-        ProcessBuilder shell = new ProcessBuilder("timeout", "--verbose", limit.toSeconds() + "s", "bash", "-ec", (podman ? PODMAN_AS_DOCKER : "") + commands);
+        ProcessBuilder shell = new ProcessBuilder(
+                "timeout",
+                "--verbose",
+                limit.toSeconds() + "s",
+                "bash",
+                "-ec",
+                (podman ? PODMAN_AS_DOCKER : "") + commands);
         shell.environment().keySet().removeIf(variable -> variable.startsWith("COMPOSE_"));
         shell.environment().putAll(Map.of("COMPOSE_PROJECT_NAME", name, "TREE", TREE.toString()));
         return shell.directory(directory.toFile());

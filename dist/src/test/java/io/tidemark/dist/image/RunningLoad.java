@@ -18,7 +18,8 @@ final class RunningLoad {
     RunningLoad(ComposeProject project, Class<? extends Load> program) throws IOException {
         this.project = project;
         this.log = program.getSimpleName() + ".log";
-        this.process = project.shell(command(program) + " 2>" + log, Duration.ofHours(1)).start();
+        this.process = project.shell(command(program) + " 2>" + log, Duration.ofHours(1))
+                .start();
     }
 
     /** Returns the command that runs a class of these tests in the nodes' network. Its arguments are the nodes. */
