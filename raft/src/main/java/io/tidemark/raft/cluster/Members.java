@@ -111,9 +111,13 @@ public final class Members {
         return latest.get().map(ConfigurationHistory.Entry::configuration).orElseGet(Configuration::new);
     }
 
-    /** Returns the addresses of the other voters and learners. */
+    /**
+     * Returns the addresses of the other voters and learners. A joining node takes them from its settings, because it needs a
+     * connection to copy the snapshot that names them.
+     */
     List<Endpoint> others() {
-        return listed().filter(peer -> !peer.equals(self))
+        return (inForce().isEmpty() ? configured.keySet().stream() : listed())
+                .filter(peer -> !peer.equals(self))
                 .map(PeerId::getEndpoint)
                 .toList();
     }

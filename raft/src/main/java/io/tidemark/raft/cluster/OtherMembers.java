@@ -58,7 +58,8 @@ public final class OtherMembers implements PeerConnections.Peers {
     /** Requests the peer's state. If Tidemark's own client is not connected, only starts connecting. */
     @Override
     public void ask(Endpoint peer) {
-        if (rpc.connected(peer)) {
+        // With TLS, the members would reject the requests of a node that has not joined yet.
+        if (rpc.connected(peer) && !members.inForce().isEmpty()) {
             directory.refresh(new PeerId(peer, 0));
         }
     }
