@@ -193,6 +193,9 @@ final class NodeProcess {
             listener.stopAccepting();
             close(open);
             gain.save();
+            if (code == NodeExitCode.ORDERED_STOP) {
+                listener.awaitLastRequests();
+            }
             return code;
         } finally {
             timer.shutdownNow();

@@ -2,8 +2,12 @@ package io.tidemark.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.client.ServerAddress;
+import io.tidemark.client.TidemarkConnection;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.raft.StoreFault;
 import io.tidemark.server.StoreFactory.OpenStore;
@@ -142,6 +146,28 @@ class NodeProcessTest {
         };
 
         assertThat(run(node(rejecting))).isEqualTo(code);
+    }
+
+    @Test
+    void aStoppingNodeRespondsWhileItsClientLooksForAnother() throws Exception {
+        NodeProcess node = node(goodStore);
+        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        opened.get(20, TimeUnit.SECONDS);
+        try (TidemarkConnection client =
+                TidemarkConnection.open(new ServerAddress("127.0.0.1", port), Duration.ofSeconds(20))) {
+            String cluster = client.status().clusterId();
+            new Thread(node::stop).start();
+
+            for (int afterClose = 0; afterClose < 10; afterClose += events.size()) {
+                assertThat(client.status().clusterId()).isEqualTo(cluster);
+                // The pause of a client that retries.
+                TimeUnit.MILLISECONDS.sleep(30);
+            }
+            // A client that never leaves does not keep the node running.
+            await().pollInterval(Duration.ofMillis(30))
+                    .untilAsserted(() -> assertThatThrownBy(client::status).isInstanceOf(TidemarkException.class));
+        }
+        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(NodeExitCode.ORDERED_STOP);
     }
 
     @Test

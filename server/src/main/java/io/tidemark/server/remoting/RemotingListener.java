@@ -196,6 +196,11 @@ public final class RemotingListener implements AutoCloseable {
         connections.forEach(connection -> connection.pipeline().fireUserEventTriggered(Connection.Event.NODE_STOPPING));
     }
 
+    /** Keeps responding until the clients have moved to other nodes, for at most two seconds. */
+    public void awaitLastRequests() {
+        LastRequests.await(connections);
+    }
+
     /** Writes the responses that are ready, then closes all connections. */
     @Override
     public void close() {
