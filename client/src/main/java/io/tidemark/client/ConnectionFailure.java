@@ -22,18 +22,28 @@ final class ConnectionFailure {
     /** The TLS alerts with which a server rejects a client's certificate or the lack of one. */
     private static final List<String> CERTIFICATE_ALERTS = List.of("certificate", "unknown_ca");
 
+    /** The texts of EAI_AGAIN in glibc and musl. Java has no other way to tell it from a name that does not exist. */
+    private static final List<String> NO_NAME_SERVER = List.of("Temporary failure in name resolution", "Try again");
+
     private ConnectionFailure() {}
 
     /** Describes a failure to open the TCP connection. */
     static String notConnected(ServerAddress address, Throwable failure) {
         String what = "cannot connect to " + address;
         if (has(failure, UnknownHostException.class)) {
-            return what + " (unknown host): check the host name";
+            return NO_NAME_SERVER.stream().anyMatch(reason(failure)::endsWith)
+                    ? lateLookup(address, "timed out or failed temporarily")
+                    : what + " (unknown host): check the host name and the DNS server";
         }
         what += " (" + reason(failure) + ")";
         return has(failure, ConnectException.class)
                 ? what + ": check that a node runs there and listens on this port"
                 : what;
+    }
+
+    /** Describes a name lookup that got no response, which says nothing about the node. */
+    static String lateLookup(ServerAddress address, String timedOut) {
+        return "cannot connect to " + address + " (name lookup " + timedOut + "): check the DNS server";
     }
 
     /** Describes a failed TLS handshake. */

@@ -9,10 +9,8 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.resolver.AddressResolverGroup;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +22,7 @@ final class Connector {
     private static final Duration STATUS_WAIT_MIN = Duration.ofSeconds(1);
 
     private final EventLoop loop;
-    private final AddressResolverGroup<InetSocketAddress> names;
+    private final HostNames names;
     private final Duration timeout;
 
     /**
@@ -40,7 +38,7 @@ final class Connector {
 
     private Connector(
             EventLoop loop,
-            AddressResolverGroup<InetSocketAddress> names,
+            HostNames names,
             Duration timeout,
             @Nullable Duration silenceMax,
             @Nullable ClientTls tls,
@@ -56,7 +54,7 @@ final class Connector {
     /** Creates a connector for a single connection whose caller enforces its own timeouts. */
     static Connector plain(
             EventLoop loop,
-            AddressResolverGroup<InetSocketAddress> names,
+            HostNames names,
             Duration timeout,
             @Nullable ClientTls tls,
             @Nullable Credentials credentials) {
@@ -81,6 +79,11 @@ final class Connector {
 
     /** Connects; the future is completed on the network thread, and fails with an {@link UnavailableException}. */
     CompletableFuture<RemotingChannel> connect(ServerAddress address) {
+        return connect(address, () -> {});
+    }
+
+    /** Connects, and runs {@code reached} once the TCP connection is established, before any TLS handshake. */
+    CompletableFuture<RemotingChannel> connect(ServerAddress address, Runnable reached) {
         CompletableFuture<RemotingChannel> opened = new CompletableFuture<>();
         PendingResponses pending = new PendingResponses();
         ChannelFuture connecting = new Bootstrap()
@@ -112,9 +115,11 @@ final class Connector {
                 .connect(address.host(), address.port());
         ScheduledFuture<?> limit = loop.schedule(
                 () -> {
-                    Throwable late = new ConnectTimeoutException("timed out after " + timeout.toMillis() + " ms");
+                    String late = "timed out after " + timeout.toMillis() + " ms";
                     opened.completeExceptionally(
-                            connecting.isSuccess() ? handshakeFailed(address, late) : notConnected(address, late));
+                            connecting.isSuccess()
+                                    ? handshakeFailed(address, new ConnectTimeoutException(late))
+                                    : notReached(address, late));
                     ChannelFuture unusedClosing = connecting.channel().close();
                 },
                 timeout.toNanos(),
@@ -122,6 +127,7 @@ final class Connector {
         CompletableFuture<RemotingChannel> unused = opened.whenComplete((channel, failure) -> limit.cancel(false));
         connecting.addListener((ChannelFuture connected) -> {
             if (connected.isSuccess()) {
+                reached.run();
                 handshake(connected.channel()).addListener(handshaking -> {
                     if (handshaking.isSuccess()) {
                         opened.complete(new RemotingChannel(address, connected.channel(), pending, tls != null));
@@ -135,6 +141,14 @@ final class Connector {
             }
         });
         return opened;
+    }
+
+    /** Describes the timeout of an attempt that has no TCP connection yet. Only for the network thread. */
+    UnavailableException notReached(ServerAddress address, String timedOut) {
+        Throwable late = new ConnectTimeoutException(timedOut);
+        return names.isLookingUp(address.host())
+                ? new UnavailableException(ConnectionFailure.lateLookup(address, timedOut), late)
+                : notConnected(address, late);
     }
 
     private static UnavailableException notConnected(ServerAddress address, Throwable why) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderSearch {
 
     /** How long to wait for one server before also querying the next. */
-    private static final Duration HEAD_START = Duration.ofMillis(150);
+    static final Duration HEAD_START = Duration.ofMillis(150);
 
     /** Placeholder status for a node that denies this client permission to read its status. */
     private static final VersionedStatus DENIED_STATUS =
@@ -42,8 +42,6 @@ final class LeaderSearch {
     private final EventLoop loop;
     private final Consumer<@Nullable Found> listener;
 
-    private int asked;
-
     /** Number of pending status requests whose head start is not over yet. */
     private int headStarts;
 
@@ -54,8 +52,8 @@ final class LeaderSearch {
     /**
      * Creates a search; {@link #next} starts it.
      *
-     * @param listener receives the first server that knows a leader. Before that it may be called once with a fallback:
-     *     a responding server that knows no leader, after all head starts are over, or null if all servers failed
+     * @param listener receives the first server that knows a leader. Before that it may get a fallback, when all head
+     *     starts are over: a responding server that knows no leader, or else null, which such a server may still follow
      */
     LeaderSearch(Collection<ServerLink> candidates, EventLoop loop, Consumer<@Nullable Found> listener) {
         this.candidates = new ArrayDeque<>(candidates);
@@ -73,7 +71,7 @@ final class LeaderSearch {
             reportFallback();
             return;
         }
-        asked++;
+        link.inSearch(true);
         headStarts++;
         ScheduledFuture<?> headStart = loop.schedule(this::headStartEnds, HEAD_START.toNanos(), TimeUnit.NANOSECONDS);
         CompletableFuture<Found> unused = ask(link, channel -> askForRoute(channel, link.statusWaitNanos()))
@@ -128,7 +126,7 @@ final class LeaderSearch {
     }
 
     private void onResponse(ServerLink link, @Nullable Found found) {
-        asked--;
+        link.inSearch(false);
         if (found == null) {
             link.backOff();
         } else if (found.knowsLeader()) {
@@ -136,6 +134,7 @@ final class LeaderSearch {
             report(found);
         } else if (leaderless == null) {
             leaderless = found;
+            fallbackReported = false;
         }
         next();
     }
@@ -147,9 +146,9 @@ final class LeaderSearch {
         }
     }
 
-    /** Reports the fallback when no server is worth waiting for. A later response may still name a leader. */
+    /** Reports the fallback without waiting for silent servers, so that the others can be asked again. */
     private void reportFallback() {
-        if (!fallbackReported && (asked == 0 || (headStarts == 0 && leaderless != null))) {
+        if (!fallbackReported && headStarts == 0) {
             fallbackReported = true;
             listener.accept(leaderless);
         }

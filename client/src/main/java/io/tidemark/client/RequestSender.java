@@ -73,7 +73,7 @@ final class RequestSender {
             }
             ScheduledFuture<?> deadline = loop.schedule(
                     () -> result.completeExceptionally(
-                            new UnavailableException("not connected to " + node + " in time")),
+                            new UnavailableException(link.whyLate("not connected to " + node + " in time"))),
                     deadlineNanos - System.nanoTime(),
                     TimeUnit.NANOSECONDS);
             CompletableFuture<T> asked = link.open().thenCompose(connection -> {

@@ -6,7 +6,6 @@ import io.tidemark.core.protocol.NodeStatusBody;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -132,7 +131,10 @@ final class Route {
         Throwable first = null;
         for (ServerLink link : links.values()) {
             Throwable failure = link.failure();
-            reasons.add(failure == null ? "no response from " + link.address() : String.valueOf(failure.getMessage()));
+            reasons.add(
+                    failure == null
+                            ? link.whyLate("no response from " + link.address())
+                            : String.valueOf(failure.getMessage()));
             first = first == null ? failure : first;
         }
         return Optional.of(
@@ -171,7 +173,7 @@ final class Route {
         }
         searching = true;
         List<ServerLink> candidates =
-                links.values().stream().filter(link -> link.backoffNanos() <= 0).toList();
+                links.values().stream().filter(ServerLink::isCandidate).toList();
         new LeaderSearch(candidates, loop, this::searched).next();
     }
 
@@ -182,23 +184,23 @@ final class Route {
         } else if (waiting.isEmpty()) {
             searching = false;
         } else {
-            // Wait for the shortest backoff of the failed servers, so that the search does not spin.
+            // Pause, so that the search does not spin.
             ScheduledFuture<?> unused = loop.schedule(
                     () -> {
                         searching = false;
                         search();
                     },
-                    shortestBackoffNanos(),
+                    searchPauseNanos(),
                     TimeUnit.NANOSECONDS);
         }
     }
 
-    private long shortestBackoffNanos() {
+    /** Returns the shortest backoff, but no more than a head start: other servers may become candidates sooner. */
+    private long searchPauseNanos() {
         return links.values().stream()
-                .map(ServerLink::backoffNanos)
-                .filter(nanos -> nanos > 0)
-                .min(Comparator.naturalOrder())
-                .orElse(0L);
+                .filter(link -> link.isCandidate() || link.backoffNanos() > 0)
+                .mapToLong(link -> Math.max(0, link.backoffNanos()))
+                .reduce(LeaderSearch.HEAD_START.toNanos(), Math::min);
     }
 
     private void use(RemotingChannel channel, NodeStatusBody status) {

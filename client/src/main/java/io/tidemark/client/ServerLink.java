@@ -22,6 +22,12 @@ final class ServerLink {
     private @Nullable CompletableFuture<RemotingChannel> opening;
     private @Nullable RemotingChannel channel;
 
+    /** Whether {@link #opening} has its TCP connection. */
+    private boolean reached;
+
+    /** Whether a {@link LeaderSearch} awaits this server's status. Later searches skip the server meanwhile. */
+    private boolean inSearch;
+
     /** Why the last status request failed; null if it succeeded, or if none has ended yet. */
     private @Nullable Throwable failure;
 
@@ -71,7 +77,8 @@ final class ServerLink {
         }
         CompletableFuture<RemotingChannel> running = opening;
         if (running == null) {
-            running = connector.connect(address);
+            reached = false;
+            running = connector.connect(address, () -> reached = true);
             opening = running;
             CompletableFuture<RemotingChannel> unused = running.whenComplete(this::opened);
         }
@@ -81,6 +88,27 @@ final class ServerLink {
     private void opened(@Nullable RemotingChannel connection, @Nullable Throwable unused) {
         opening = null;
         channel = connection;
+    }
+
+    /** Returns whether an attempt is still waiting for its name lookup or its TCP connection. */
+    boolean isUnreached() {
+        return opening != null && !reached;
+    }
+
+    /** Returns the message for a caller that stops waiting: {@code otherwise}, unless the server was not even reached. */
+    String whyLate(String otherwise) {
+        return isUnreached()
+                ? String.valueOf(connector.notReached(address, "timed out").getMessage())
+                : otherwise;
+    }
+
+    void inSearch(boolean awaited) {
+        inSearch = awaited;
+    }
+
+    /** Returns whether a new leader search should ask this server. */
+    boolean isCandidate() {
+        return !inSearch && backoffNanos() <= 0;
     }
 
     /** Records the outcome of a status request; null for a success. */

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Requests the status of all servers concurrently, and of the leaders or all members that they name. Accessed only by
  * the network thread.
+ *
+ * <p>A slow node gets the whole time. But a host accepts connections even for a slow node, so once the leader or most
+ * members have responded, a node that has not been reached gets only a tenth of that time.
  */
 final class StatusSurvey {
 
@@ -33,6 +36,8 @@ final class StatusSurvey {
     private final boolean allMembers;
     private boolean started;
     private long deadlineNanos;
+    private long graceNanos;
+    private @Nullable ScheduledFuture<?> grace;
 
     StatusSurvey(Route route, EventLoop loop, boolean allMembers) {
         this.allMembers = allMembers;
@@ -43,6 +48,7 @@ final class StatusSurvey {
     /** Starts the survey. At the deadline it completes with the responses received so far. */
     void start(long deadlineNanos) {
         this.deadlineNanos = deadlineNanos;
+        graceNanos = (deadlineNanos - System.nanoTime()) / 10;
         ScheduledFuture<?> deadline = loop.schedule(this::end, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         CompletableFuture<ClusterReport> unused = result.whenComplete((status, failure) -> deadline.cancel(false));
         route.links().forEach(this::ask);
@@ -59,7 +65,7 @@ final class StatusSurvey {
         if (reports.keySet().stream().anyMatch(asked -> asked.address().equals(link.address()))) {
             return;
         }
-        reports.put(link, new NodeReport(link.address(), Optional.empty(), "no response in time"));
+        reports.put(link, late(link));
         pending.add(link);
         CompletableFuture<LeaderSearch.Found> unused = LeaderSearch.ask(
                         link, Math.max(1, deadlineNanos - System.nanoTime()))
@@ -108,13 +114,30 @@ final class StatusSurvey {
         return new NodeReport(address, Optional.empty(), cause == null ? "" : String.valueOf(cause.getMessage()));
     }
 
+    private static NodeReport late(ServerLink link) {
+        return new NodeReport(link.address(), Optional.empty(), link.whyLate("no response in time"));
+    }
+
     private void endIfComplete() {
+        if (grace != null) {
+            grace.cancel(false);
+        }
         if (started && pending.stream().allMatch(this::isOtherNameOfGiven)) {
+            end();
+        } else if (statuses().size() > unheard().size()
+                || statuses().stream().anyMatch(status -> status.role().equals("LEADER"))) {
+            grace = loop.schedule(this::endIfRestUnreached, graceNanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void endIfRestUnreached() {
+        if (pending.stream().allMatch(link -> link.isUnreached() || isOtherNameOfGiven(link))) {
             end();
         }
     }
 
     private void end() {
+        pending.forEach(link -> reports.put(link, late(link)));
         List<NodeReport> nodes = reports.entrySet().stream()
                 .filter(report -> !isOtherNameOfGiven(report.getKey()))
                 .map(Map.Entry::getValue)

@@ -55,7 +55,7 @@ public final class TidemarkClient implements AutoCloseable {
     private final ClientOptions options;
     private final NetworkThread thread = new NetworkThread();
     private final ResponseThread responseThread;
-    private final HostNames names = new HostNames();
+    private final HostNames names;
     private final WaitingPositions waiting;
     private final EventLoop loop;
     private final CommitSender commits;
@@ -65,7 +65,8 @@ public final class TidemarkClient implements AutoCloseable {
     private final GroupClaims claims;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    TidemarkClient(ClientOptions options) {
+    TidemarkClient(ClientOptions options, HostNames names) {
+        this.names = names;
         this.options = options;
         this.waiting = new WaitingPositions(options.waitingPositionsMax());
         this.responseThread = new ResponseThread(options.waitingPositionsMax());
@@ -559,7 +560,8 @@ public final class TidemarkClient implements AutoCloseable {
 
     /**
      * Queries the status of every configured server and of any leader that they name. A server that does not respond is
-     * reported with its failure.
+     * reported with its failure. Once the leader or most members have responded, a server that has not accepted the
+     * connection gets only a tenth of the deadline.
      *
      * <pre>{@code
      * String leader = client.clusterStatus().leader().map(NodeStatusBody::name).orElse("none");

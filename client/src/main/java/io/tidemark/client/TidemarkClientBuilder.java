@@ -151,7 +151,11 @@ public final class TidemarkClientBuilder {
      * @throws IllegalArgumentException if an option is invalid; the message names it
      */
     public TidemarkClient build() {
-        return new TidemarkClient(new ClientOptions(
+        return build(new HostNames());
+    }
+
+    TidemarkClient build(HostNames names) {
+        ClientOptions options = new ClientOptions(
                 servers,
                 brokerName,
                 deadline,
@@ -163,6 +167,7 @@ public final class TidemarkClientBuilder {
                 waitingPositionsMax,
                 batchesUnderWayMax,
                 tls,
-                credentials));
+                credentials);
+        return new TidemarkClient(options, names);
     }
 }

@@ -53,6 +53,10 @@ final class ScriptedMember implements AutoCloseable {
         follows(this);
     }
 
+    void vanishes() throws IOException {
+        node.vanish();
+    }
+
     void belongsToAnotherCluster() {
         clusterId = "another";
     }

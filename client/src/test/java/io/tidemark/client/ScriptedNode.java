@@ -5,6 +5,7 @@ import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.MalformedFrameException;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
+import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -28,7 +30,7 @@ public final class ScriptedNode implements AutoCloseable {
     private final Behaviour behaviour;
     private final ServerSocket listener;
     private final Thread acceptor;
-    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
     private final List<RemotingCommand> requests = new CopyOnWriteArrayList<>();
 
     public ScriptedNode(Behaviour behaviour) {
@@ -56,17 +58,38 @@ public final class ScriptedNode implements AutoCloseable {
         return requests;
     }
 
+    /** Closes the connections, and then drops every SYN as a vanished host does, with a listener whose backlog is full. */
+    public void vanish() throws IOException {
+        stopListening();
+        List<Closeable> connections = List.copyOf(sockets);
+        ServerSocket full = new ServerSocket(listener.getLocalPort(), 1, listener.getInetAddress());
+        sockets.add(full);
+        for (int i = 0; i < 4; i++) {
+            SocketChannel filler = SocketChannel.open();
+            sockets.add(filler);
+            filler.configureBlocking(false);
+            filler.connect(full.getLocalSocketAddress());
+        }
+        for (Closeable connection : connections) {
+            connection.close();
+        }
+    }
+
     @Override
     public void close() throws IOException {
+        stopListening();
+        for (Closeable socket : sockets) {
+            socket.close();
+        }
+    }
+
+    private void stopListening() throws IOException {
         listener.close();
         // A thread that waits in accept() keeps the port open, and can still get a connection.
         try {
             acceptor.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-        for (Socket socket : sockets) {
-            socket.close();
         }
     }
 
