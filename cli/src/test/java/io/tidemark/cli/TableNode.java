@@ -62,6 +62,8 @@ public final class TableNode implements AutoCloseable {
     /** Where clients reach the other member, as far as this one knows. */
     private String otherClient = "";
 
+    private String staleLeader = "";
+
     /** What happens right after positions were committed. */
     private Runnable afterCommit = () -> {};
 
@@ -144,6 +146,15 @@ public final class TableNode implements AutoCloseable {
         otherClient = clientAddress;
     }
 
+    /** Names another node as the leader in the next status, and itself again afterwards. */
+    synchronized void namesLeaderOnce(String clientAddress) {
+        staleLeader = clientAddress;
+    }
+
+    void vanish() throws IOException {
+        node.vanish();
+    }
+
     synchronized void onCommit(Runnable event) {
         afterCommit = event;
     }
@@ -198,6 +209,7 @@ public final class TableNode implements AutoCloseable {
             case RequestCode.NODE_STATUS -> {
                 beforeStatus.run();
                 send(peer, request, statusFields, status());
+                staleLeader = "";
             }
             case RequestCode.QUERY_OFFSETS -> {
                 if (readsBefore-- == 0) {
@@ -305,7 +317,7 @@ public final class TableNode implements AutoCloseable {
                         "uuid",
                         brokerName,
                         "n1",
-                        address(),
+                        staleLeader.isEmpty() ? address() : staleLeader,
                         offsets.size(),
                         List.of(
                                 new Member("n1", "127.0.0.1:2", "", true),

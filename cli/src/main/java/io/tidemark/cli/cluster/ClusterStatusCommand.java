@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,9 +46,6 @@ final class ClusterStatusCommand implements Callable<Integer> {
     /** A table ends with the long warnings. In JSON and CSV, new columns come last, so that the others keep their places. */
     private static final List<String> TABLE_COLUMNS =
             List.of("name", "role", "client", "term", "applied", "positions", "tableHash", "version", "trouble");
-
-    /** The words of the client's failures for a connection or a response that took too long. */
-    private static final Pattern TIMEOUT = Pattern.compile("timed out|within [0-9]+ ms|in time");
 
     private final Terminal terminal;
 
@@ -114,9 +110,13 @@ final class ClusterStatusCommand implements Callable<Integer> {
     }
 
     private String whyNoLeader(ClusterStatus cluster) {
-        long late =
-                cluster.nodes().stream().filter(ClusterStatusCommand::isLate).count();
-        if (late > 0) {
+        long late = cluster.nodes().stream().filter(NodeFailures::isLate).count();
+        long unresolved =
+                cluster.nodes().stream().filter(NodeFailures::isLookupLate).count();
+        if (unresolved > 0) {
+            return "no leader has responded, and the name lookup timed out for " + ChangePlan.count(unresolved, "node")
+                    + ", which may be running. Check the DNS server, or raise --answer-timeout.";
+        } else if (late > 0) {
             return "no leader has responded, and " + ChangePlan.count(late, "node")
                     + " did not respond in time. A node on an overloaded"
                     + " host may still be running. Try again, or raise --answer-timeout.";
@@ -128,11 +128,6 @@ final class ClusterStatusCommand implements Callable<Integer> {
                         ? ""
                         : " Specify the cluster with --server, or with " + EnvironmentDefaults.SERVERS_VARIABLE
                                 + " in the environment.");
-    }
-
-    /** Whether a request timed out. A host rejects the connection to a node that has ended at once. */
-    private static boolean isLate(NodeReport node) {
-        return TIMEOUT.matcher(node.failure()).find();
     }
 
     /** Prints the row of a queried node and adds its name to {@code shown}. */
@@ -147,8 +142,10 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     .orElseGet(() -> servers.nameOf(node));
             // A member may have been queried at both its given and its advertised address.
             if (shown.add(name)) {
-                boolean late = output.forPeople() && isLate(node);
-                String trouble = late ? "did not respond in time, and may be running" : node.failure();
+                boolean late = output.forPeople() && NodeFailures.isLate(node);
+                String trouble = late && !NodeFailures.isLookupLate(node)
+                        ? "did not respond in time, and may be running"
+                        : node.failure();
                 row(rows, null, List.of(trouble), name, late ? "NO RESPONSE" : "DOWN", address, null, null, null, null);
             }
             return;

@@ -96,6 +96,11 @@ public final class SnapshotCommand implements Callable<Integer> {
 
     private int write(TidemarkClient client, NodeReport node, RowPrinter rows) throws IOException {
         ServerAddress address = node.address();
+        if (NodeFailures.isUnreachable(node)) {
+            // A second attempt would make the other nodes wait.
+            rows.row(servers.nameOf(node), address.toString(), null, node.failure());
+            return ExitCode.UNAVAILABLE;
+        }
         try {
             rows.row(servers.nameOf(node), address.toString(), client.writeSnapshot(address, timeout), null);
             return ExitCode.DONE;

@@ -109,7 +109,7 @@ public final class Servers {
                         List.of(SILENCE_MIN, answerTimeout.multipliedBy(2).dividedBy(5))));
     }
 
-    /** Asks all nodes for their status, and waits for each as long as {@code --answer-timeout} allows. */
+    /** Asks all nodes for their status, and waits for a slow one as long as {@code --answer-timeout} allows. */
     public ClusterStatus clusterStatus() throws TidemarkException {
         return clusterReport().status();
     }
@@ -207,7 +207,9 @@ public final class Servers {
 
     /** Queries the name of the cluster's default broker. */
     public DefaultBroker defaultBroker() throws TidemarkException, CommandFailedException {
-        return new DefaultBroker(askAny(TidemarkConnection::status).brokerName());
+        NodeSearch search = search();
+        NodeSearch.Found node = search.next().orElseThrow(() -> allFailed(search.failures()));
+        return new DefaultBroker(node.status().brokerName());
     }
 
     /**
@@ -249,12 +251,15 @@ public final class Servers {
         command.commandLine().getErr().println("tidemark: " + warning);
     }
 
-    /** Tries the nodes in order until one is available. An unavailable node has changed nothing. */
+    /**
+     * Tries the nodes in order until one is available. An unavailable node has changed nothing. This waits for a silent
+     * node, so it suits only a request that needs all nodes anyway.
+     */
     public <T> T askAny(Question<T> question) throws TidemarkException, CommandFailedException {
         List<UnavailableException> failures = new ArrayList<>();
         for (NamedServer server : servers()) {
-            try {
-                return ask(server.address(), question);
+            try (TidemarkConnection connection = opener().open(server.address())) {
+                return question.ask(connection);
             } catch (UnavailableException e) {
                 failures.add(e);
             }
@@ -265,17 +270,21 @@ public final class Servers {
     /** Sends a request to the leader that the given nodes report. The leader need not be one of them. */
     public <T> T askLeader(Question<T> question) throws TidemarkException, CommandFailedException {
         List<UnavailableException> failures = new ArrayList<>();
-        for (NamedServer server : servers()) {
+        NodeSearch search = search();
+        boolean leaderless = false;
+        for (Optional<NodeSearch.Found> node = search.next(); node.isPresent(); node = search.next()) {
             try {
-                NodeStatusBody status = ask(server.address(), TidemarkConnection::status);
-                if (!status.leaderClient().isEmpty()) {
-                    return askLeader(status, question);
+                Optional<TidemarkConnection> leader = search.connectToLeader(node.get());
+                if (leader.isPresent()) {
+                    return askLeader(leader.get(), node.get().status(), question);
                 }
+                leaderless = true;
             } catch (UnavailableException e) {
                 failures.add(e);
             }
         }
-        if (failures.size() == servers().size()) {
+        if (!leaderless) {
+            failures.addAll(search.failures());
             throw allFailed(failures);
         }
         throw new CommandFailedException(
@@ -283,9 +292,9 @@ public final class Servers {
     }
 
     /** Sends a request to the reported leader, after checking that its address belongs to the same cluster. */
-    private <T> T askLeader(NodeStatusBody status, Question<T> question)
+    private static <T> T askLeader(TidemarkConnection connection, NodeStatusBody status, Question<T> question)
             throws TidemarkException, CommandFailedException {
-        try (TidemarkConnection connection = open(ServerAddress.parse(status.leaderClient()))) {
+        try (connection) {
             if (!connection.status().clusterId().equals(status.clusterId())) {
                 throw new CommandFailedException(
                         ExitCode.UNAVAILABLE,
@@ -311,14 +320,14 @@ public final class Servers {
         return all;
     }
 
-    private <T> T ask(ServerAddress address, Question<T> question) throws TidemarkException {
-        try (TidemarkConnection connection = open(address)) {
-            return question.ask(connection);
-        }
+    private NodeSearch search() {
+        return new NodeSearch(addresses(), opener(), answerTimeout);
     }
 
-    private TidemarkConnection open(ServerAddress address) throws UnavailableException {
-        return TidemarkConnection.open(address, answerTimeout, tls(), credentials());
+    private NodeSearch.Opener opener() {
+        Optional<TlsOptions> tlsOptions = tls();
+        Optional<Credentials> credentials = credentials();
+        return address -> TidemarkConnection.open(address, answerTimeout, tlsOptions, credentials);
     }
 
     /** A request to run on a connection. */
