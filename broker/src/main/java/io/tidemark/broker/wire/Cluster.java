@@ -21,9 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Only one thread may make calls; {@link #close} is thread-safe.
  */
 final class Cluster {
-    /** Bounds on how long a node may be silent before the next one is tried too. A consumer's query waits for 2 s. */
-    private static final long STAGGER_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
-
+    /** The longest that a node may be silent before the next one is tried too. A consumer's query waits for 2 s. */
     private static final long STAGGER_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     /** How long after the end of its wait the response to a {@link #poll} must begin. */
@@ -53,7 +51,7 @@ final class Cluster {
     private final int contenders;
 
     /** Three times the duration of the last small read, within the bounds, so that a slow cluster gets no extra load. */
-    private long staggerNanos = STAGGER_NANOS_MIN;
+    private long staggerNanos = Race.STAGGER_NANOS_MIN;
 
     /** Whether the last write succeeded quickly, at a node that did not slow its brokers down. */
     private boolean wasQuick;
@@ -117,7 +115,7 @@ final class Cluster {
                 race(contenders, each -> each.send(request.get()), System.nanoTime(), timeoutMillis, timeoutMillis);
         T result = decode(winner, decoder);
         long tookNanos = System.nanoTime() - winner.startNanos;
-        staggerNanos = Math.max(STAGGER_NANOS_MIN, Math.min(3 * tookNanos, STAGGER_NANOS_MAX));
+        staggerNanos = Math.max(Race.STAGGER_NANOS_MIN, Math.min(3 * tookNanos, STAGGER_NANOS_MAX));
         return result;
     }
 

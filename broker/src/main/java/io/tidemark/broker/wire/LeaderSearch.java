@@ -1,7 +1,6 @@
 package io.tidemark.broker.wire;
 
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -33,7 +32,7 @@ final class LeaderSearch {
 
         final NodeSocket node;
         private final int remaining;
-        private final Future<Response> response;
+        private final CompletableFuture<Response> response;
         private final long sentNanos;
 
         private Probe(int number, int remaining, NodeSocket node, Request question, long sentNanos) {
@@ -108,17 +107,7 @@ final class LeaderSearch {
 
     /** A node that fails is passed over. If the writes need that node later, they report its failure. */
     private boolean hasFoundLeader(Probe probe) {
-        if (!probe.response.isDone()) {
-            return false;
-        }
-        try {
-            Response response = probe.response.get();
-            return !response.isFromFollower() && isOwnCluster.test(response);
-        } catch (ExecutionException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        Response response = probe.response.exceptionally(failure -> null).getNow(null);
+        return response != null && !response.isFromFollower() && isOwnCluster.test(response);
     }
 }

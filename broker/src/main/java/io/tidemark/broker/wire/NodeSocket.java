@@ -37,6 +37,8 @@ final class NodeSocket {
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final ExecutorService thread;
     private volatile @Nullable NodeIdentity identity;
+    private volatile boolean resolving;
+    private volatile boolean reached;
     private volatile boolean connected;
     private volatile boolean receiving;
 
@@ -68,6 +70,15 @@ final class NodeSocket {
     /** Returns host:port. */
     String name() {
         return name(server);
+    }
+
+    boolean isResolving() {
+        return resolving;
+    }
+
+    /** Returns whether the host has accepted the TCP connection, which it does even for a slow node. */
+    boolean isReached() {
+        return reached;
     }
 
     /** Returns whether the connection was ever established, and accepted by the guard. */
@@ -157,9 +168,12 @@ final class NodeSocket {
     }
 
     private Session connect() throws IOException {
+        resolving = true;
         InetAddress[] addresses = resolve();
+        resolving = false;
         socket.setTcpNoDelay(true);
         socket.connect(new InetSocketAddress(addresses[round % addresses.length], server.getPort()));
+        reached = true;
         TlsSettings tls = settings.tls();
         Account account = settings.account();
         return new Session(tls == null ? socket : handshake(tls), account == null ? "" : account.readSecretKey());

@@ -18,10 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One step, tried at a further node whenever the earlier nodes have been silent for a while. The first success wins. No
- * attempt is given up before that, so a slow node loses nothing. One thread runs it; {@link #abort} is thread-safe.
+ * node that was reached is given up before that, however slow. One thread runs it; {@link #abort} is thread-safe.
  */
 final class Race<T> {
     static final String CLOSED = "the connection to Tidemark is closed";
+
+    /** The shortest stagger, and all that a node gets whose name or address is silent. */
+    static final long STAGGER_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** The step at one node. */
     static final class Attempt<T> {
@@ -73,8 +76,8 @@ final class Race<T> {
     }
 
     /**
-     * Returns the attempt that succeeded first, or else the last one if it got an error response. Closes the connections
-     * of all others.
+     * Returns the attempt that succeeded first, or else the last one that reached its node, if it got an error
+     * response. Closes the connections of all others.
      *
      * @param startNanos when the call began, from which {@code timeoutMillis} counts
      * @param silenceMillis a shorter timeout, which counts from now and ends when a response begins to arrive
@@ -82,7 +85,6 @@ final class Race<T> {
     synchronized Attempt<T> run(long startNanos, long timeoutMillis, long silenceMillis) throws IOException {
         long endNanos = startNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         long silentNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(silenceMillis);
-        long nextNanos = 0;
         try {
             while (!aborted) {
                 Attempt<T> winner = collect();
@@ -90,9 +92,8 @@ final class Race<T> {
                     return winner;
                 }
                 long now = System.nanoTime();
-                if (started < attemptsMax && (isNextDue || (!pending.isEmpty() && now - nextNanos >= 0))) {
+                if (started < attemptsMax && (isNextDue || (!pending.isEmpty() && now - nextNanos() >= 0))) {
                     startNext();
-                    nextNanos = now + staggerNanos;
                     continue;
                 }
                 if (pending.isEmpty()) {
@@ -105,7 +106,7 @@ final class Race<T> {
                     throw timeout(oldest, endsEarly ? silenceMillis : timeoutMillis);
                 }
                 TimeUnit.NANOSECONDS.timedWait(
-                        this, started < attemptsMax ? Math.min(leftNanos, nextNanos - now) : leftNanos);
+                        this, started < attemptsMax ? Math.min(leftNanos, nextNanos() - now) : leftNanos);
             }
             throw new IOException(CLOSED);
         } catch (InterruptedException e) {
@@ -123,6 +124,11 @@ final class Race<T> {
 
     private synchronized void wake() {
         notifyAll();
+    }
+
+    private long nextNanos() {
+        Attempt<T> latest = pending.get(pending.size() - 1);
+        return latest.startNanos + (latest.node.isReached() ? staggerNanos : STAGGER_NANOS_MIN);
     }
 
     private void startNext() {
@@ -145,7 +151,9 @@ final class Race<T> {
                 attempt.result.get();
                 return attempt;
             } catch (ExecutionException e) {
-                if (pending.isEmpty() && e.getCause() instanceof RejectedException && attempt.node.hasConnected()) {
+                // Waiting for a vanished node would keep the caller from asking the others again.
+                boolean isLast = pending.stream().noneMatch(other -> other.node.isReached());
+                if (isLast && e.getCause() instanceof RejectedException && attempt.node.hasConnected()) {
                     // The caller decides whether the connection is still of use after an error response.
                     return attempt;
                 }
@@ -161,8 +169,9 @@ final class Race<T> {
     }
 
     private IOException timeout(NodeSocket node, long millis) {
-        return new SocketTimeoutException(node.name() + ": no response within " + millis + " ms"
-                + (failure == null ? "" : "; " + failure.getMessage()));
+        String what = node.isResolving() ? ": name lookup timed out after " : ": no response within ";
+        return new SocketTimeoutException(
+                node.name() + what + millis + " ms" + (failure == null ? "" : "; " + failure.getMessage()));
     }
 
     /** Adds the type unless the message is the plug-in's own. UnknownHostException's message may be just a name. */

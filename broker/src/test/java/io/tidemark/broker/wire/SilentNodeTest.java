@@ -3,6 +3,8 @@ package io.tidemark.broker.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.tidemark.broker.settings.PluginSettings;
+import io.tidemark.testkit.SilentPort;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -77,6 +79,42 @@ class SilentNodeTest {
             }
 
             assertThat(busy.requests).as("once the node is known to be slow").hasSizeLessThan(3);
+        }
+    }
+
+    /** After a transient error, the caller must be free to ask the survivors again. */
+    @Test
+    void aVanishedNodeDoesNotHoldBackTheErrorOfTheOthers() throws IOException {
+        one.script = MockNode.error(1, "UNAVAILABLE", "no leader");
+        other.script = one.script;
+        try (SilentPort gone = new SilentPort(0);
+                Tidemark tidemark = MockNode.connect(
+                        one.address() + "," + other.address() + "," + MockNode.HOST + ":" + gone.port())) {
+            // Each failure moves on, so one of the calls begins at the vanished node.
+            for (int i = 0; i < 3; i++) {
+                assertThatIOException().isThrownBy(tidemark::describeClaim).withMessageContaining("no leader");
+            }
+            one.script = MockNode::noClaim;
+            other.script = one.script;
+
+            assertThat(tidemark.describeClaim().token).isZero();
+        }
+    }
+
+    @Test
+    void aVanishedNodeDoesNotGetTheTimeOfASlowOne() throws IOException {
+        try (SilentPort gone = new SilentPort(0)) {
+            PluginSettings settings = MockNode.settings(MockNode.HOST + ":" + gone.port() + "," + one.address());
+            Race<NodeSocket> race = new Race<>(
+                    index -> new NodeSocket(settings, settings.servers().get(index), 0, null),
+                    2,
+                    TimeUnit.MINUTES.toNanos(1),
+                    NodeSocket::open);
+
+            NodeSocket winner = race.run(System.nanoTime(), 10_000, 10_000).node;
+            winner.close();
+
+            assertThat(winner.name()).isEqualTo(one.address());
         }
     }
 
