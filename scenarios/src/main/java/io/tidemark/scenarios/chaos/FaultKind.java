@@ -7,6 +7,8 @@ public enum FaultKind {
     KILL_MASTER,
     /** One node is paused as the master is killed, as when their common host fails. */
     KILL_MASTER_AND_NODE,
+    /** One node vanishes as the master is killed, and stays away until the master is back. */
+    KILL_MASTER_AND_VANISH_NODE,
     /** All nodes are killed together with the master. */
     KILL_MASTER_AND_TIDEMARK,
     POWER_CUT_MASTER,
@@ -36,6 +38,8 @@ public enum FaultKind {
     PARTITION_TIDEMARK,
     KILL_NODE,
     PAUSE_NODE,
+    /** A node's connections close, and then its address stays silent. */
+    VANISH_NODE,
     /** No broker can reach one node. */
     PARTITION_NODE,
     NODE_ELECTION,
@@ -52,8 +56,9 @@ public enum FaultKind {
     /** Returns what is left of this fault at a site without Tidemark. */
     FaultKind withoutTidemark() {
         return switch (this) {
-            case KILL_MASTER_AND_NODE, KILL_MASTER_AND_TIDEMARK -> KILL_MASTER;
-            case PARTITION_TIDEMARK, KILL_NODE, PAUSE_NODE, PARTITION_NODE, NODE_ELECTION, RESTART_NODES -> IDLE;
+            case KILL_MASTER_AND_NODE, KILL_MASTER_AND_VANISH_NODE, KILL_MASTER_AND_TIDEMARK -> KILL_MASTER;
+            case PARTITION_TIDEMARK, KILL_NODE, PAUSE_NODE, VANISH_NODE, PARTITION_NODE, NODE_ELECTION, RESTART_NODES ->
+                IDLE;
             default -> this;
         };
     }

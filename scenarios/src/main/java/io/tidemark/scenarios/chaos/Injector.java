@@ -4,6 +4,7 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.Signals;
 import io.tidemark.scenarios.fault.Link;
+import io.tidemark.scenarios.fault.VanishedNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import java.io.IOException;
 import java.util.List;
@@ -21,6 +22,7 @@ record Injector(Site site, Clients clients) {
         return switch (site.side().hasPlugin() ? fault.kind() : fault.kind().withoutTidemark()) {
             case KILL_MASTER -> onMaster.kill();
             case KILL_MASTER_AND_NODE -> onMaster.killWith(node);
+            case KILL_MASTER_AND_VANISH_NODE -> onMaster.killWithVanishing(node);
             case KILL_MASTER_AND_TIDEMARK -> onMaster.killWithTidemark();
             case POWER_CUT_MASTER -> onMaster.cutPower();
             case PAUSE_MASTER -> onMaster.pause(fault);
@@ -37,6 +39,10 @@ record Injector(Site site, Clients clients) {
             case PARTITION_TIDEMARK -> partition(site.network().toTidemark(fault.targetAmong(site.members())), fault);
             case KILL_NODE -> harmless(node::kill, node::start);
             case PAUSE_NODE -> harmless(node::pause, fault::awaitEnd, node::resume);
+            case VANISH_NODE -> {
+                VanishedNode gone = site.network().vanish(node);
+                yield harmless(fault::awaitEnd, gone::bringBack);
+            }
             case PARTITION_NODE -> partition(site.network().toNode(node), fault);
             case NODE_ELECTION ->
                 harmless(() -> nodes.makeLeader(fault.targetAmong(nodes.others(nodes.awaitLeader()))));

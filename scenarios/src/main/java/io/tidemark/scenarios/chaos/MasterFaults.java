@@ -4,6 +4,7 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.Signals;
 import io.tidemark.failover.disk.SmallDisks;
 import io.tidemark.scenarios.fault.Link;
+import io.tidemark.scenarios.fault.VanishedNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,16 @@ record MasterFaults(Site site, Clients clients, Broker master) {
         bringBack(failOver());
         node.resume();
         return leads ? Set.of(Cause.NO_TIDEMARK_LEADER) : Set.of();
+    }
+
+    /** Excuses no late load, even if the node was Tidemark's leader. */
+    Set<Cause> killWithVanishing(ClusterNode node) throws IOException, InterruptedException {
+        clients.leave(master);
+        VanishedNode gone = site.network().vanish(node);
+        master.kill();
+        bringBack(failOver());
+        gone.bringBack();
+        return Set.of();
     }
 
     Set<Cause> killWithTidemark() throws IOException, InterruptedException {

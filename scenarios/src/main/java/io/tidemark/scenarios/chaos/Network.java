@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.scenarios.fault.Link;
+import io.tidemark.scenarios.fault.VanishedNode;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Side;
@@ -69,6 +70,10 @@ final class Network {
     List<Link> toNode(ClusterNode node) {
         int index = stage.tidemark().cluster().nodes().indexOf(node);
         return nodeLinks.values().stream().map(links -> links.get(index)).toList();
+    }
+
+    VanishedNode vanish(ClusterNode node) throws IOException, InterruptedException {
+        return stage.own(new VanishedNode(node, toNode(node)));
     }
 
     /** Returns a broker's links to its controller, its DLedger peers, or its fixed slave. */

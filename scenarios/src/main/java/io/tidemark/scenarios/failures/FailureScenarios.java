@@ -17,7 +17,8 @@ public final class FailureScenarios {
                         Promotions.all(),
                         BusyFailover.all(),
                         SlaveReads.all(),
-                        HardStarts.all())
+                        HardStarts.all(),
+                        VanishedNodes.all())
                 .flatMap(List::stream)
                 .toList();
     }

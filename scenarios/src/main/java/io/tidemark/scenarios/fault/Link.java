@@ -44,9 +44,11 @@ public final class Link implements AutoCloseable {
     }
 
     private final int targetPort;
-    private final ServerSocket listener;
+    private final int port;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final AtomicLong deliveredBytes = new AtomicLong();
+    private volatile ServerSocket listener;
+    private volatile Thread acceptor;
     private volatile Duration delay = Duration.ZERO;
 
     /** Guarded by this. */
@@ -55,12 +57,25 @@ public final class Link implements AutoCloseable {
     /** Starts to listen on a free port. */
     public Link(int targetPort) throws IOException {
         this.targetPort = targetPort;
-        this.listener = new ServerSocket(new FreePorts().next(HOST), 0, InetAddress.getLoopbackAddress());
-        daemon(this::accept).start();
+        this.port = new FreePorts().next(HOST);
+        listen();
+    }
+
+    void listen() throws IOException {
+        listener = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
+        acceptor = daemon(this::accept);
+        acceptor.start();
+    }
+
+    /** Closes all connections and frees the port, until {@link #listen}. */
+    void stopListening() throws IOException, InterruptedException {
+        close();
+        // A thread that waits in accept() keeps the port open.
+        acceptor.join();
     }
 
     public int port() {
-        return listener.getLocalPort();
+        return port;
     }
 
     public String address() {

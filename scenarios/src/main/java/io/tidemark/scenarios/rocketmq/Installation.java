@@ -21,7 +21,7 @@ public final class Installation {
 
     private final Path home;
     private final boolean needsTls;
-    private final JavaRuntime java;
+    private JavaRuntime java;
 
     /** Creates the directory, with links to the distribution's jars. */
     public Installation(Path home, Distribution distribution, JavaRuntime java) throws IOException {
@@ -46,6 +46,11 @@ public final class Installation {
         } else {
             copyResource("/rmq.logback.xml", "rmq.logback.xml");
         }
+    }
+
+    /** Replaces the Java for the following starts. */
+    public void useJava(JavaRuntime next) {
+        java = next;
     }
 
     public Path home() {
