@@ -10,11 +10,9 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.impl.core.DefaultRaftClientService;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.StoreSettings.BindAddress;
+import io.tidemark.testkit.SilentPort;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,18 +140,9 @@ class SilentPeerTest {
         dns.complete(new InetAddress[] {InetAddress.getLoopbackAddress()});
     }
 
-    /** Returns the address of a listener with a full backlog, whose kernel drops further connection attempts. */
     private Endpoint silentAddress() throws IOException {
-        ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        resources.add(listener);
-        while (true) {
-            Socket filler = new Socket();
-            resources.add(filler);
-            try {
-                filler.connect(listener.getLocalSocketAddress(), 200);
-            } catch (SocketTimeoutException full) {
-                return new Endpoint(own.getIp(), listener.getLocalPort());
-            }
-        }
+        SilentPort port = new SilentPort(0);
+        resources.add(port);
+        return new Endpoint(own.getIp(), port.port());
     }
 }
