@@ -70,7 +70,7 @@ final class ComposeProject implements AfterEachCallback {
 
     /** Returns a Go template's value for the container of a service. */
     String inspect(String service, String template) {
-        return run("docker inspect --format '" + template + "' $(docker compose ps --all --quiet " + service + ")");
+        return run("docker inspect --format '" + template + "' " + name + "-" + service + "-1");
     }
 
     ProcessBuilder shell(String commands, Duration limit) {

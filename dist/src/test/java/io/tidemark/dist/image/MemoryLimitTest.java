@@ -39,8 +39,8 @@ class MemoryLimitTest {
         assertNoNodeWasRestarted();
 
         project.run("docker compose kill n3; docker compose rm --force --stop n3");
-        EndedProgram smaller = runN3("512m", "10%");
-        assertThat(smaller.said()).contains("the kernel may kill this node", "out of memory with TIDEMARK_HEAP=10%");
+        EndedProgram smaller = runN3("512m", "64m");
+        assertThat(smaller.said()).contains("the kernel may kill this node", "out of memory with TIDEMARK_HEAP=64m");
         assertThat(smaller.code()).isEqualTo(3);
 
         project.run("docker compose up --detach n3");
