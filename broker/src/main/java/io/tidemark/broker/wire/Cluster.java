@@ -44,7 +44,7 @@ final class Cluster {
     }
 
     private final PluginSettings settings;
-    private final @Nullable ClusterGuard guard;
+    final @Nullable ClusterGuard guard;
     private final int firstServer;
 
     /** The number of nodes that a race tries. */

@@ -108,6 +108,10 @@ public final class ClusterGuard {
                 && votes.stream().allMatch(vote -> vote.node.hasPeers && vote.node.name.equals(votes.get(0).node.name));
     }
 
+    synchronized String clusterId() {
+        return choice.clusterId;
+    }
+
     private void surveyAfter(long nanos) {
         if (!surveying && System.nanoTime() - surveyedNanos >= nanos) {
             Thread thread = new Thread(this::survey, "tidemark-survey");

@@ -11,6 +11,9 @@ import java.util.List;
  * {@code OUTCOME_UNKNOWN}, a write may or may not have been applied.
  */
 public interface Tidemark extends Closeable {
+    /** Returns the id of the cluster in use, without a request. A restore changes it. */
+    String clusterId();
+
     /** Reads the broker's claim. */
     Claim describeClaim() throws IOException;
 

@@ -57,6 +57,11 @@ public final class TidemarkConnection implements Tidemark, MemberSink {
     }
 
     @Override
+    public String clusterId() {
+        return cluster.guard == null ? "" : cluster.guard.clusterId();
+    }
+
+    @Override
     public Claim describeClaim() throws IOException {
         return cluster.read(() -> request(DESCRIBE_CLAIM), response -> {
             claimSession = response.optionalText("session");

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 enum Coincidence {
     REPLACED_FILES(15),
     REPLACED_TIDEMARK(3),
-    RESTORED_AFTER_WIPE(1),
     RECREATED_TOPIC(10),
     RESET_AMID_FAULTS(15),
     TWO_MASTERS(5),
@@ -49,7 +48,6 @@ enum Coincidence {
         return switch (this) {
             case REPLACED_FILES -> count(events, "(PUT_BACK|EDIT|LOSE|USE)_\\w+|FAIL_TO_START|SET_JAR") > 0;
             case REPLACED_TIDEMARK -> count(events, "(RESTORE|WIPE)_TIDEMARK|FORGET_BROKER") > 0;
-            case RESTORED_AFTER_WIPE -> events.matches(".* WIPE_TIDEMARK .*RESTORE_TIDEMARK .*");
             case RECREATED_TOPIC -> count(events, "RECREATE_TOPIC") > 0 && withFinale > 0;
             case RESET_AMID_FAULTS ->
                 count(events, "(RESET|DELETE_GROUP)\\w*") > 0 && (withFinale > 1 || events.matches(SLAVE_READ));
@@ -71,7 +69,6 @@ enum Coincidence {
             case FILE_NOT_FOLLOWED -> this == REPLACED_FILES;
             case REPEATS, STALE_RESET -> this == REPLACED_FILES || this == RESET_AMID_FAULTS;
             case RESET_NOT_FOLLOWED -> this == RESET_AMID_FAULTS;
-            case UNAVAILABLE -> this == RESTORED_AFTER_WIPE;
             default -> violation.isNoWorseThanStock();
         };
     }

@@ -55,6 +55,9 @@ final class SimulatedTidemark {
     private OffsetTable table;
     private int restarts;
 
+    /** Each wipe or restore makes a new cluster. */
+    private int clusters;
+
     private State state = State.UP;
     /** The number of requests that still succeed in a state other than UP. */
     private int requestsLeft;
@@ -101,6 +104,7 @@ final class SimulatedTidemark {
     }
 
     void wipe() {
+        clusters++;
         restarts++;
         table = OffsetTable.empty(level);
         applied.clear();
@@ -175,6 +179,11 @@ final class SimulatedTidemark {
         Connection(SimulatedBroker broker) {
             super(millis);
             this.broker = broker;
+        }
+
+        @Override
+        public String clusterId() {
+            return "cluster-" + clusters;
         }
 
         @Override

@@ -65,6 +65,11 @@ public abstract class TableConnection implements Tidemark {
     }
 
     @Override
+    public String clusterId() {
+        return "cluster";
+    }
+
+    @Override
     public Claim describeClaim() throws IOException {
         reach(null);
         var claim = table().read(view -> view.claim(BROKER));

@@ -37,6 +37,9 @@ final class ClaimAcquirer {
     /** The last token that this claimant held, or 0. */
     private long token;
 
+    /** The cluster that issued {@link #token}. */
+    private String clusterId = "";
+
     /** When this claimant first had to wait for another holder. */
     private @Nullable Long contestedNanos;
 
@@ -74,17 +77,18 @@ final class ClaimAcquirer {
     /** Takes the claim if that is allowed, and returns the claim as it is afterwards. */
     Claim claim(Tidemark tidemark, Claim current) throws IOException {
         Claim claim = current;
-        if (!holds(claim) && mayTake(claim)) {
+        if (!holds(claim) && mayTake(claim, tidemark.clusterId().equals(clusterId))) {
             tidemark.claim(claim.token, role.epoch, store.broker.address(), session, role.isActing());
             claim = tidemark.describeClaim();
         }
         if (holds(claim)) {
             token = claim.token;
+            clusterId = tidemark.clusterId();
         }
         return claim;
     }
 
-    private boolean mayTake(Claim claim) {
+    private boolean mayTake(Claim claim, boolean sameCluster) {
         if (claim.token == 0 || claim.epoch != role.epoch) {
             return claim.epoch <= role.epoch;
         }
@@ -100,8 +104,8 @@ final class ClaimAcquirer {
         if (token == 0 ? hasOwnAddress : claim.token <= token) {
             return true;
         }
-        // So can a higher token, if an earlier process at this address has left it.
-        if (token != 0 && !hasOwnAddress) {
+        // So can a higher token, if it is from another cluster or from an earlier process at this address.
+        if (token != 0 && sameCluster && !hasOwnAddress) {
             return false;
         }
         long now = environment.nanos();
