@@ -99,6 +99,12 @@ final class SimulatedFiles implements StoreFiles {
     }
 
     @Override
+    public boolean recordFollowsBackup() {
+        // A save may rename the file to its backup, which keeps the time.
+        return atStart.failedStarts < 2;
+    }
+
+    @Override
     public boolean hasUnrecordedStart() {
         return atStart.startedWithoutJar;
     }
@@ -117,6 +123,7 @@ final class SimulatedFiles implements StoreFiles {
     public void writeRecord(String text) {
         store.record = text;
         store.startedWithoutJar = false;
+        store.failedStarts = 0;
         store.recordFollowsLastStart = true;
     }
 }

@@ -136,6 +136,7 @@ final class Simulation {
                         event.amount() % 2 == 1 && host.store.file != null && host.store.file.own.isEmpty();
                 host.store.backup = host.store.file == null ? host.store.backup : host.store.file;
                 host.store.file = new Tables();
+                host.store.failedStarts++;
                 if (event.amount() % 2 == 1) {
                     host.store.writeDelays(Delays.NONE);
                 }

@@ -46,6 +46,9 @@ final class Store {
     /** Whether a broker without the current jar has started since the record was written. */
     boolean startedWithoutJar;
 
+    /** The starts that have failed since the record was written. */
+    int failedStarts;
+
     /**
      * Whether the store has had a master that had no time or no way to write to Tidemark, or any broker without the current jar, since
      * its last master that had. The log may then end with other messages than a slave's, and Tidemark cannot know.
@@ -68,6 +71,7 @@ final class Store {
         copy.standbyFile.set(standbyFile.read());
         copy.record = record;
         copy.wasSlave = wasSlave;
+        copy.failedStarts = failedStarts;
         copy.startedWithoutJar = startedWithoutJar;
         copy.recordFollowsLastStart = recordFollowsLastStart;
         copy.ranWithoutTidemark = ranWithoutTidemark;

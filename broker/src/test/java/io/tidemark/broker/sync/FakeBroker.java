@@ -236,6 +236,11 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     }
 
     @Override
+    public boolean recordFollowsBackup() {
+        return true;
+    }
+
+    @Override
     public boolean hasUnrecordedStart() {
         return false;
     }

@@ -123,7 +123,7 @@ final class ConfigFile implements SavedFile {
         return savedByBroker ? saved : MISSING;
     }
 
-    private static Path backup(Path file) {
+    static Path backup(Path file) {
         return file.resolveSibling(file.getFileName() + ".bak");
     }
 

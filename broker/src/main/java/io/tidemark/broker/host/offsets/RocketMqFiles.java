@@ -40,6 +40,7 @@ public final class RocketMqFiles implements StoreFiles {
     private final JournalFile standbyFile;
     private final String recordAtStart;
     private final boolean recordFollowsLastStart;
+    private final boolean recordFollowsBackup;
 
     /** Stands in for the offset file if the broker uses RocksDB. RocketMQ writes the lock file at every start. */
     private static final class LockFile implements SavedFile {
@@ -97,6 +98,9 @@ public final class RocketMqFiles implements StoreFiles {
         // The lock file is created when the store is loaded, but stays empty until the first start.
         this.recordFollowsLastStart =
                 lock.length() == 0 || lock.lastModified() <= record.toFile().lastModified();
+        this.recordFollowsBackup = offsetFile == null
+                || ConfigFile.backup(offsetFile).toFile().lastModified()
+                        <= record.toFile().lastModified();
     }
 
     /** A plain copy of the store changes the lock's time too. But it also changes the record's, to about the same time. */
@@ -165,6 +169,11 @@ public final class RocketMqFiles implements StoreFiles {
     @Override
     public boolean recordFollowsLastStart() {
         return recordFollowsLastStart;
+    }
+
+    @Override
+    public boolean recordFollowsBackup() {
+        return recordFollowsBackup;
     }
 
     @Override

@@ -178,11 +178,20 @@ public final class StoreRecord {
         return fields;
     }
 
-    /** After an announcement, the last recorded file counts only while it is untouched. Otherwise it was put back. */
+    /** The last recorded file counts only if no save has replaced it since. Otherwise it was put back. */
     private boolean isLastRecordedFile(@Nullable Long changed) {
         SavedFile file = files.offsetFile();
         return offsetFile.includeLoaded()
-                && (changed == null || file.loadedDigest() == SavedFile.MISSING || file.changeTime() == changed);
+                && (file.loadedDigest() == SavedFile.MISSING
+                        || (changed == null ? !hasUnannouncedSave() : file.changeTime() == changed));
+    }
+
+    /** A start that fails saves without the plug-in, which shows in the backup. A power cut can only leave an older one. */
+    private boolean hasUnannouncedSave() {
+        long backup = files.offsetFile().backupDigest();
+        return backup != SavedFile.MISSING
+                && backup != offsetFile.previous
+                && (backup == offsetFile.last || !files.recordFollowsBackup());
     }
 
     private boolean recognizesDelays(long delivered) {

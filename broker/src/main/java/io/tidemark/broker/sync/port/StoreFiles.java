@@ -22,6 +22,9 @@ public interface StoreFiles {
     /** Whether the record was written after the broker's previous start. Compares file times. */
     boolean recordFollowsLastStart();
 
+    /** Whether the record was written after the backup of the offset file. Compares file times. */
+    boolean recordFollowsBackup();
+
     /** Whether a start is known to have followed the record. A copy of the store that lacks the file times does not show that. */
     boolean hasUnrecordedStart();
 
