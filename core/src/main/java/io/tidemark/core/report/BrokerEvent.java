@@ -44,25 +44,29 @@ public record BrokerEvent(
     public static List<BrokerEvent> join(List<Source> events) {
         NavigableMap<Long, BrokerEvent> rows = new TreeMap<>();
         Map<String, BrokerEvent> claims = new HashMap<>();
-        Map<String, String> claimReasons = new HashMap<>();
+        Map<String, BrokerNote> claimNotes = new HashMap<>();
         Map<String, BrokerEvent> failovers = new HashMap<>();
         for (int i = events.size() - 1; i >= 0; i--) {
-            BrokerEvent row = of(events.get(i));
+            BrokerNote parsed = BrokerNote.parse(events.get(i).reason());
+            BrokerEvent row = of(events.get(i), parsed);
             FailoverNote note = row.failover;
             if (row.kind.equals("claim")) {
                 claims.put(row.broker, row);
                 // A master that follows one without the plug-in has a new epoch, but may send no note.
-                String reason = events.get(i).reason();
-                if (!reason.equals(claimReasons.put(row.broker, reason))) {
+                if (!parsed.equals(claimNotes.put(row.broker, parsed))) {
                     failovers.remove(row.broker);
                 }
             } else if (note != null) {
                 BrokerEvent claim = claims.remove(row.broker);
-                if (claim != null && !note.event().isEmpty() && claim.detail.startsWith(note.master() + " ")) {
+                if (claim != null
+                        && !note.event().isEmpty()
+                        && Objects.requireNonNull(claimNotes.get(row.broker))
+                                .fact("master")
+                                .equals(note.master())) {
                     rows.remove(claim.revision);
                 }
                 row = failovers.merge(row.broker, row, BrokerEvent::followedBy);
-            } else if (row.kind.equals("observed") && row.detail.contains(" 0 ")) {
+            } else if (row.kind.equals("observed") && parsed.fact("repeats").equals("0")) {
                 continue; // a released observer's note on a start that replaced no master
             }
             rows.put(row.revision, row);
@@ -70,20 +74,17 @@ public record BrokerEvent(
         return List.copyOf(rows.descendingMap().values());
     }
 
-    private static BrokerEvent of(Source event) {
-        BrokerNote note = BrokerNote.parse(event.reason());
+    private static BrokerEvent of(Source event, BrokerNote note) {
         FailoverNote failover = note.failover().orElse(null);
-        boolean isClaim = note.kind().isEmpty() || note.kind().equals("claim");
         boolean saysNoMore = failover != null
-                && (failover.outcome().equals("protected") || note.sentence().startsWith("tidemarkMode=full"));
-        String detail = isClaim
-                ? note.sentence().replaceFirst(" in epoch [0-9]+$", "")
-                : saysNoMore ? "" : Words.sentence(note.sentence());
+                && (failover.outcome().equals("protected")
+                        || (failover.isObserved() && !note.fact("estimate").equals("none")));
+        String detail = note.isClaim() ? note.sentence() : saysNoMore ? "" : Words.sentence(note.sentence());
         return new BrokerEvent(
                 event.revision(),
                 event.timeMillis(),
                 event.broker(),
-                isClaim ? "claim" : note.kind(),
+                note.isClaim() ? "claim" : note.kind(),
                 failover,
                 note.isUpperBound(),
                 detail);

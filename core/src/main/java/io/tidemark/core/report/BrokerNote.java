@@ -21,9 +21,6 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
 
     private static final Pattern FACT = Pattern.compile("(\\w+)=(\\S*)");
 
-    /** Up to 0.5.0, only an observer's sentence has its figure. */
-    private static final Pattern RELEASED_ESTIMATE = Pattern.compile("would have saved ([0-9]{1,15}) repeated");
-
     public static BrokerNote parse(String text) {
         Matcher parts = PARTS.matcher(text);
         if (!parts.matches()) {
@@ -33,7 +30,7 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
         FACT.matcher(Objects.toString(parts.group(3), ""))
                 .results()
                 .forEach(fact -> facts.put(fact.group(1), fact.group(2)));
-        return new BrokerNote(Objects.toString(parts.group(1), ""), parts.group(2), facts);
+        return OlderNotes.complete(new BrokerNote(Objects.toString(parts.group(1), ""), parts.group(2), facts));
     }
 
     /** Names an event of a group, in lower case. The plug-in's events have no kinds of their own, so their reasons tell them apart. */
@@ -52,10 +49,7 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
     /** Returns the facts of a promotion or restart, or of a later count of its gain. */
     public Optional<FailoverNote> failover() {
         if (facts.containsKey("event") && facts.containsKey("outcome")) {
-            Matcher released = RELEASED_ESTIMATE.matcher(sentence);
-            long repeats = facts.containsKey("repeats")
-                    ? number("repeats")
-                    : released.find() ? Long.parseLong(released.group(1)) : number("avoided");
+            long repeats = number(facts.containsKey("repeats") ? "repeats" : "avoided");
             return Optional.of(new FailoverNote(fact("event"), fact("from"), fact("to"), fact("outcome"), repeats, 0));
         }
         return facts.containsKey("master") && facts.containsKey("mode")
@@ -74,7 +68,13 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
         return number("consumed") > 0;
     }
 
-    private String fact(String key) {
+    /** The oldest nodes record a claim without a kind. */
+    boolean isClaim() {
+        return kind.isEmpty() || kind.equals("claim");
+    }
+
+    /** Returns a fact's value, or "". */
+    String fact(String key) {
         return facts.getOrDefault(key, "");
     }
 

@@ -117,6 +117,22 @@ class SiteReportTest {
     }
 
     @Test
+    void factsDecideWhatTheHistoryShows() {
+        String observed = "observed: %s (event=restart from=m:1 to=m:1 avoided=0 outcome=observed repeats=0%s)";
+        List<BrokerEvent> rows = BrokerEvent.join(List.of(
+                new BrokerEvent.Source(5, 0, "a", observed.formatted("cannot tell why", "")),
+                new BrokerEvent.Source(4, 0, "a", observed.formatted("no figure", " estimate=none")),
+                new BrokerEvent.Source(3, 0, "a", observed.formatted("any words", "")),
+                new BrokerEvent.Source(2, 0, "a", "claim: any words (master=m:1 epoch=0)"),
+                new BrokerEvent.Source(1, 0, "a", "observed: would have saved 7 repeated and 0 other messages")));
+
+        assertThat(rows)
+                .map(BrokerEvent::detail)
+                .containsExactly(
+                        "Cannot tell why.", "No figure.", "", "Would have saved 7 repeated and 0 other messages.");
+    }
+
+    @Test
     void aConsumersFilterCannotPassForFacts() {
         BrokerNote note = BrokerNote.parse("filters: ' (master=x skips=5 mode=full group=other)' (group=billing)");
         assertThat(note.group()).isEqualTo("billing");

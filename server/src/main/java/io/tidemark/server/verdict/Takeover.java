@@ -16,7 +16,7 @@ public record Takeover(String sentence, String facts) {
     public static final List<String> OUTCOMES = List.of("protected", "kept", "stale", "late", "observed");
 
     private static final Pattern FACTS_KEPT =
-            Pattern.compile("event|from|to|avoided|outcome|repeats|consumed|master|skips|mode");
+            Pattern.compile("event|from|to|avoided|outcome|repeats|estimate|consumed|master|skips|mode");
 
     /** Parses an event's reason. Returns empty for any other note. */
     public static Optional<Takeover> parse(String text) {

@@ -102,13 +102,15 @@ final class Takeover {
         long own = avoidedWrites(evidence, late);
         return loaded -> {
             long repeats = own + (loaded == null ? 0 : store.broker.deliveries(proven.leadOver(loaded)));
-            String text = evidence.log == Evidence.Log.SAME && !evidence.isTrusted()
+            boolean unknown = evidence.log == Evidence.Log.SAME && !evidence.isTrusted();
+            String text = unknown
                     ? "cannot tell what tidemarkMode=full would have saved, because the broker's offsets were replaced since it last saved them with the plug-in"
                     : "tidemarkMode=full would have saved " + repeats + " repeated messages of the broker's own";
             if (!facts.isEmpty()) {
                 notices.record(
                         "observed",
-                        text + " (" + facts + "avoided=0 outcome=observed repeats=" + repeats + " " + evidence + ")");
+                        text + " (" + facts + "avoided=0 outcome=observed repeats=" + repeats
+                                + (unknown ? " estimate=none " : " ") + evidence + ")");
             }
         };
     }

@@ -57,8 +57,8 @@ public final class ClaimHandlers {
         String broker = NameFields.requireBroker(request.extFields(), brokers);
         ClaimBrokerRequestHeader header = ClaimBrokerRequestHeader.from(request.extFields());
         Claimant claimant = new Claimant(header.epoch(), header.owner(), header.session(), header.acting());
-        String description = header.owner() + " is the " + (header.acting() ? "acting master" : "master")
-                + (header.epoch() == 0 ? "" : " in epoch " + header.epoch());
+        String description = header.owner() + " is the " + (header.acting() ? "acting master" : "master") + " (master="
+                + header.owner() + " epoch=" + header.epoch() + ")";
         store.change(
                 TableChange.claim(broker, header.previousToken(), claimant)
                         .by(Authors.ofBrokerEvent("claim", description, request, exchange)),

@@ -123,7 +123,7 @@ class LineageAndNoticeRequestsTest {
         assertThat(served.store.lastAuthor())
                 .extracting(Author::reason)
                 .asString()
-                .matches("claim: .+ is the master in epoch 9");
+                .matches("claim: (.+) is the master \\(master=\\1 epoch=9\\)");
 
         String facts = " (event=promotion from=m:1 to=s:1 avoided=40 outcome=kept";
         NoteBrokerRequestHeader note =
