@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 
 /**
  * The kinds of script that are known to fail now and then. A kind names what operators, consumers and the network do in a minimal script.
- * None excuses a skipped message, or a failure after one plain crash or failover. docs/internals/broker-plugin.md has a line for each.
+ * None excuses a skipped message, a failure after one plain crash or failover, or anything worse than stock after a single fault.
+ * docs/internals/broker-plugin.md has a line for each.
  */
 enum Coincidence {
     REPLACED_FILES(15),
@@ -23,6 +24,7 @@ enum Coincidence {
 
     private static final String ENDS = "STOP|CRASH|POWER_CUT";
     private static final String SLAVE_READ = ".* (" + ENDS + ") (PASS |RESET_IN_TIDEMARK )*CONSUME.*";
+    private static final String REPLACEMENTS = "(PUT_BACK|EDIT|LOSE|USE)_\\w+|FAIL_TO_START|SET_JAR";
     private static final String FAULTS = ENDS + "|PROMOTE|PAUSE|DEPOSE|CUT_OFF|SET_LINK|TIDEMARK_(DOWN|FROZEN)";
 
     /** How many of 100,000 seeds may be of this kind. */
@@ -36,17 +38,25 @@ enum Coincidence {
     static Optional<Coincidence> of(Script minimal, Violation.Kind violation) {
         String events =
                 minimal.events().stream().map(event -> event.kind() + " ").collect(Collectors.joining("", " ", ""));
+        // A file can be replaced only while its broker is down, so the first replacement is a part of that fault.
+        if (!violation.isNoWorseThanStock() && faults(events) <= 1 && count(events, REPLACEMENTS) <= 1) {
+            return Optional.empty();
+        }
         return Stream.of(values())
                 .filter(kind -> kind.occursIn(events) && kind.mayCause(violation))
                 .findFirst();
     }
 
+    /** Counts the faults, including the finale's. A master's end and its successor's promotion are one. */
+    private static long faults(String events) {
+        return count(
+                events.replaceAll("(" + ENDS + "|PAUSE|DEPOSE) (PASS )*PROMOTE", "PROMOTE"), FAULTS + "|HEAL_AND_FAIL");
+    }
+
     private boolean occursIn(String events) {
-        // A master's end and its successor's promotion are one fault.
-        long faults = count(events.replaceAll("(" + ENDS + "|PAUSE|DEPOSE) (PASS )*PROMOTE", "PROMOTE"), FAULTS);
-        long withFinale = faults + count(events, "HEAL_AND_FAIL");
+        long withFinale = faults(events);
         return switch (this) {
-            case REPLACED_FILES -> count(events, "(PUT_BACK|EDIT|LOSE|USE)_\\w+|FAIL_TO_START|SET_JAR") > 0;
+            case REPLACED_FILES -> count(events, REPLACEMENTS) > 0;
             case REPLACED_TIDEMARK -> count(events, "(RESTORE|WIPE)_TIDEMARK|FORGET_BROKER") > 0;
             case RECREATED_TOPIC -> count(events, "RECREATE_TOPIC") > 0 && withFinale > 0;
             case RESET_AMID_FAULTS ->

@@ -41,6 +41,18 @@ class CoincidenceTest {
                 .contains(Coincidence.RESET_AMID_FAULTS);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"STOP, RESET_IN_TIDEMARK, CONSUME, START", "RESET, CRASH, CONSUME", "STOP, PUT_BACK_FILE, START"
+            })
+    void nothingWorseThanStockIsExcusedAfterASingleFault(String events) {
+        assertThat(Violation.Kind.values())
+                .filteredOn(
+                        violation -> Coincidence.of(script(events), violation).isPresent())
+                .isNotEmpty()
+                .allMatch(Violation.Kind::isNoWorseThanStock);
+    }
+
     @Test
     void aRateAllowsForTheSizeOfTheSample() {
         assertThat(Coincidence.SUCCESSIVE_FAULTS.allows(8, 20_000)).isTrue();

@@ -77,7 +77,7 @@ record Script(Setup setup, List<Event> events) {
         return jar == Host.Jar.RELEASED && !mixesReleases ? Host.Jar.CURRENT : jar;
     }
 
-    private static int amount(Event.Kind kind, SplittableRandom random) {
+    static int amount(Event.Kind kind, SplittableRandom random) {
         return switch (kind) {
             case PASS ->
                 random.nextInt(LONG_PASS_ODDS) == 0

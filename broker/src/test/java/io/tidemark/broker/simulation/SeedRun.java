@@ -30,12 +30,16 @@ final class SeedRun {
 
     private long seeds;
 
-    /** Plays the seeds that the properties {@code tidemark.test.seed}, or {@code firstSeed} and {@code seeds}, select. */
     static SeedRun ofProperties() {
+        return seeds().collect(SeedRun::new, SeedRun::play, SeedRun::add);
+    }
+
+    /** Returns the seeds that the properties {@code tidemark.test.seed}, or {@code firstSeed} and {@code seeds}, select. */
+    static LongStream seeds() {
         Long only = Long.getLong("tidemark.test.seed");
         long first = only != null ? only : Long.getLong("tidemark.test.firstSeed", 0);
         long count = only != null ? 1 : Long.getLong("tidemark.test.seeds", DEFAULT_SEEDS);
-        return LongStream.range(first, first + count).parallel().collect(SeedRun::new, SeedRun::play, SeedRun::add);
+        return LongStream.range(first, first + count).parallel();
     }
 
     /** Prints the result of {@link #ofProperties}, and exits with code 1 unless it passes. */
