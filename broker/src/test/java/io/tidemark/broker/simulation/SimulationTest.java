@@ -48,7 +48,8 @@ class SimulationTest {
     private static long likelySeed(Setup.Bug bug) {
         return switch (bug) {
             case LOG_NOT_COMPARED -> 85;
-            case REPLACED_FILE_IGNORED -> 243;
+            case REPLACED_FILE_IGNORED -> 866;
+            case SAVE_NOT_ANNOUNCED -> 20;
             case CLAMP_SAVED -> 400;
             case REPLACED_DELAY_FILE_IGNORED -> 574;
             case RISK_IGNORED -> 758;

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.openmessaging.storage.dledger.DLedgerServer;
 import io.openmessaging.storage.dledger.entry.DLedgerEntry;
 import io.openmessaging.storage.dledger.store.file.DLedgerMmapFileStore;
+import io.openmessaging.storage.dledger.store.file.MmapFile;
+import io.openmessaging.storage.dledger.store.file.MmapFileList;
 import io.tidemark.broker.host.release.Member;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -18,10 +21,13 @@ import org.apache.rocketmq.common.BrokerConfig;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.remoting.common.TlsMode;
+import org.apache.rocketmq.remoting.netty.TlsSystemConfig;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -33,7 +39,9 @@ final class DledgerMember {
     final QueueCheck check;
 
     private final Path directory;
+    private final DLedgerServer server;
     private final DLedgerMmapFileStore ledger;
+    private @Nullable DledgerMember successor;
 
     DledgerMember(Path directory) throws Exception {
         this.directory = directory;
@@ -49,9 +57,16 @@ final class DledgerMember {
         config.setdLegerPeers("n0-127.0.0.1:0");
         BrokerConfig broker = new BrokerConfig();
         broker.setAutoDeleteUnusedStats(false);
-        store = new DefaultMessageStore(config, null, null, broker, new ConcurrentHashMap<>());
+        // Otherwise DLedger's server generates an RSA key, which takes seconds.
+        TlsMode tls = TlsSystemConfig.tlsMode;
+        TlsSystemConfig.tlsMode = TlsMode.DISABLED;
+        try {
+            store = new DefaultMessageStore(config, null, null, broker, new ConcurrentHashMap<>());
+        } finally {
+            TlsSystemConfig.tlsMode = tls;
+        }
         assertThat(store.load()).isTrue();
-        DLedgerServer server = (DLedgerServer) Member.DLEDGER_SERVER.get(store.getCommitLog());
+        server = (DLedgerServer) Member.DLEDGER_SERVER.get(store.getCommitLog());
         server.getMemberState().changeToLeader(server.getMemberState().currTerm());
         ledger = (DLedgerMmapFileStore) server.getdLedgerStore();
         log = new DledgerStore(store, Assertions::fail);
@@ -98,12 +113,30 @@ final class DledgerMember {
 
     DledgerMember crashBeforeCheckpoint() throws Exception {
         Files.writeString(directory.resolve("abort"), "");
-        return new DledgerMember(directory);
+        return next();
     }
 
     DledgerMember restart() throws Exception {
         Files.deleteIfExists(directory.resolve("abort"));
-        return new DledgerMember(directory);
+        return next();
+    }
+
+    private DledgerMember next() throws Exception {
+        successor = new DledgerMember(directory);
+        return successor;
+    }
+
+    /** Closes the selectors and log files of this store and its successors. RocketMQ's shutdown would wait 8 s for services that never ran. */
+    void close() throws IOException {
+        if (successor != null) {
+            successor.close();
+        }
+        server.getdLedgerRpcService().shutdown();
+        for (MmapFileList files : List.of(ledger.getDataFileList(), ledger.getIndexFileList())) {
+            for (MmapFile file : files.getMappedFiles()) {
+                file.getFileChannel().close();
+            }
+        }
     }
 
     long repair() throws Exception {

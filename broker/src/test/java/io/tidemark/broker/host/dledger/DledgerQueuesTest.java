@@ -8,17 +8,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.apache.rocketmq.common.UtilAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test begins with 300 orders, which nearly fill three log files. */
 class DledgerQueuesTest {
+    private final DledgerMember first;
     private DledgerMember member;
     private final List<String> orders;
 
     DledgerQueuesTest(@TempDir Path directory) throws Exception {
-        member = new DledgerMember(directory);
+        first = new DledgerMember(directory);
+        member = first;
         orders = member.send("orders", 0, 300);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        first.close();
     }
 
     @Test
@@ -100,12 +108,19 @@ class DledgerQueuesTest {
 
     @Test
     void aDeletionInAnotherLogIsIgnored() throws Exception {
+        member.send("gone", 0, 80);
+        member.store.deleteTopics(Set.of("gone"));
+        member.log.recordDeletion(Set.of("gone"), member.store.getConfirmOffset());
+        Path deletions = member.log.file("tidemark.deleted").toPath();
         Files.writeString(
-                member.log.file("tidemark.deleted").toPath(),
-                "orders " + member.store.getConfirmOffset() + " 1\norders 99999999 1\norders 0 1\norders\n");
+                deletions,
+                "orders " + member.store.getConfirmOffset() + " 1\norders 99999999 1\norders 0 1\norders\n"
+                        + Files.readString(deletions));
         member = member.crash();
+        assertThat(member.bodies("gone")).isNotEmpty();
         member.repair();
         assertThat(member.bodies("orders")).isEqualTo(orders);
+        assertThat(member.bodies("gone")).as("the file's last line counts").isEmpty();
     }
 
     @Test

@@ -108,15 +108,26 @@ class DecisionTest {
                 : "an operator's file yields only to what happens after it";
     }
 
-    /** The 134 million inputs take a few seconds, because the loop allocates nothing. */
+    /** Returns all inputs whose facts can hold together. Most facts take part in no constraint, and need no check. */
+    private static IntStream possibleInputs() {
+        int constrained = Stream.concat(Stream.of(Facts.EXCLUDES), Stream.of(Facts.IMPLIES))
+                .mapToInt(Rule::all)
+                .reduce(0, (some, more) -> some | more);
+        int[] free = subsets(Rule.all(Fact.values()) & ~constrained).toArray();
+        return subsets(constrained)
+                .filter(Facts::arePossible)
+                .flatMap(facts -> IntStream.of(free).map(more -> facts | more));
+    }
+
+    private static IntStream subsets(int bits) {
+        return IntStream.iterate(bits, subset -> (subset - 1) & bits).limit(1L << Integer.bitCount(bits));
+    }
+
     @Test
     void everyPossibleInputKeepsThePromisesAndMeetsTheRuleThatThePageGives() throws IOException {
         Line[] lines = documented().toArray(Line[]::new);
         Rule[] rules = Stream.of(lines).map(line -> Rule.valueOf(line.rule)).toArray(Rule[]::new);
-        for (int facts = 0; facts < 1 << Fact.values().length; facts++) {
-            if (!Facts.arePossible(facts)) {
-                continue;
-            }
+        possibleInputs().forEach(facts -> {
             int first = 0;
             while (!lines[first].appliesTo(facts)) {
                 first++;
@@ -131,7 +142,7 @@ class DecisionTest {
                         .as("facts %s", Integer.toBinaryString(facts))
                         .hasToString(lines[first].rule);
             }
-        }
+        });
     }
 
     @Test
