@@ -37,6 +37,7 @@ class PortableScriptsTest {
                 "quickstart",
                 "package",
                 "build",
+                "lint",
                 "test",
                 "examples",
                 "failover",
