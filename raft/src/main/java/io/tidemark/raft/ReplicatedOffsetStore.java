@@ -403,7 +403,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     @Override
     public StoreFigures figures() {
         return new StoreFigures(
-                parts.replica.appliedIndex(),
+                parts.localMember.appliedIndex(),
                 parts.stateMachine.changedPositions(),
                 parts.tableCapacity.filled(),
                 batcher.queuedPositions(),

@@ -32,9 +32,9 @@ import io.tidemark.raft.identity.EstablishedIdentity;
 import io.tidemark.raft.identity.IdentitySettings;
 import io.tidemark.raft.identity.NodeIdentity;
 import io.tidemark.raft.identity.NodeStorage;
+import io.tidemark.raft.node.LocalMember;
 import io.tidemark.raft.node.NodeState;
 import io.tidemark.raft.node.RaftOptionsFactory;
-import io.tidemark.raft.node.Replica;
 import io.tidemark.raft.read.BrokerFeeds;
 import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.ReadIndexGate;
@@ -89,7 +89,7 @@ final class StoreAssembly {
     final OffsetTable table;
     final TableCapacity tableCapacity;
     final DiskSpace diskSpace;
-    final Replica replica;
+    final LocalMember localMember;
     final PeerDirectory peers;
     final OtherMembers others;
     final StalledFollowers stalledFollowers;
@@ -155,12 +155,12 @@ final class StoreAssembly {
         table = OffsetTable.empty(identity.initialFormatLevel());
         tableCapacity = new TableCapacity(table, settings.positionsMax(), TableCapacity.heapBytesMax());
         diskSpace = resources.add(new DiskSpace(directory.log(), settings.logFreeBytesMin()));
-        replica = new Replica(groupId, members, leadership);
-        peers = new PeerDirectory(groupId, rpc, members, replica::appliedIndex, executor("tidemark-peers"));
-        others = new OtherMembers(replica.node(), rpc, members, peers);
+        localMember = new LocalMember(groupId, members, leadership);
+        peers = new PeerDirectory(groupId, rpc, members, localMember::appliedIndex, executor("tidemark-peers"));
+        others = new OtherMembers(localMember.node(), rpc, members, peers);
         stalledFollowers =
                 new StalledFollowers(() -> leadership.view().isLeader() ? peers.lagging() : List.of(), host.troubles());
-        state = new NodeState(settings, replica, members, leadership, peers, this::warnings);
+        state = new NodeState(settings, localMember, members, leadership, peers, this::warnings);
         batcher = createBatcher();
         watches = resources.add(new Watches(table, PARKED_WATCHES_MAX));
         groupWatches = resources.add(new Watches(table, PARKED_GROUP_WATCHES_MAX));
@@ -168,7 +168,7 @@ final class StoreAssembly {
         channels =
                 new PeerChannels(rpc, groupId, members::addresses, peers::hasChannels, executor("tidemark-channels"));
         reads = new ReadIndexGate(
-                ReadIndexGate.Asker.of(replica.node()),
+                ReadIndexGate.Asker.of(localMember.node()),
                 table,
                 leadership,
                 Duration.ofMillis(settings.requestParkMillis()),
@@ -177,7 +177,7 @@ final class StoreAssembly {
                 host.observer(),
                 this::threadFailed);
         administration = NodeAdministration.of(
-                replica.node(),
+                localMember.node(),
                 members,
                 leadership,
                 batcher,
@@ -191,7 +191,7 @@ final class StoreAssembly {
                 directory,
                 storage.tables(),
                 table,
-                replica.node(),
+                localMember.node(),
                 host.troubles(),
                 host.observer(),
                 startFault,
@@ -235,7 +235,7 @@ final class StoreAssembly {
                         peers.clock()::nowMillis,
                         diskSpace::logDiskLow,
                         logDiskFull),
-                new OwnLogRoute(replica.node(), executor("tidemark-failed-proposals")),
+                new OwnLogRoute(localMember.node(), executor("tidemark-failed-proposals")),
                 new CommitForwarder(groupId, settings.nodeId(), toLeader, leadership::view, System.currentTimeMillis()),
                 leadership,
                 System::nanoTime,
@@ -254,13 +254,13 @@ final class StoreAssembly {
         members.follow(snapshots.serviceFactory().configurations()::latest);
 
         snapshots.serviceFactory().reuse(storage.log());
-        resources.add(replica);
-        // Closed before the replica, because JRaft's client throws once the node is shut down.
+        resources.add(localMember);
+        // Closed before the local member, because JRaft's client throws once the node is shut down.
         PeerConnections connections = resources.add(new PeerConnections(others, CONNECT_INTERVAL));
         resources.add(batcher);
         resources.add(reads);
         resources.add(administration);
-        if (!replica.start(nodeOptions())) {
+        if (!localMember.start(nodeOptions())) {
             throw startFault
                     .reason()
                     .orElseGet(() -> new DamagedStorageException(
@@ -278,7 +278,7 @@ final class StoreAssembly {
         history.start();
 
         storage.tables().forget();
-        nodeIdentity.respondWith(replica::confirmedMembership, members::addresses);
+        nodeIdentity.respondWith(localMember::confirmedMembership, members::addresses);
         resources
                 .add(new MembershipWatch(
                         members,

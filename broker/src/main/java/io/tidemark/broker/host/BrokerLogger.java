@@ -1,6 +1,6 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.broker.BrokerController;
@@ -17,25 +17,25 @@ final class BrokerLogger implements PluginLog {
 
     BrokerLogger(BrokerController controller) {
         BrokerConfig config = controller.getBrokerConfig();
-        suffix = Member.IN_CONTAINER.isTrue(config)
+        suffix = Symbol.IN_CONTAINER.isTrue(config)
                 ? " [" + config.getBrokerName() + " at " + controller.getBrokerAddr() + "]"
                 : "";
-        logger = Member.BROKER_LOGGER.get(controller);
+        logger = Symbol.BROKER_LOGGER.get(controller);
     }
 
     @Override
     public void info(String message) {
-        Member.LOG_INFO.call(logger, line(message));
+        Symbol.LOG_INFO.call(logger, line(message));
     }
 
     @Override
     public void warn(String message) {
-        Member.LOG_WARNING.call(logger, line(message));
+        Symbol.LOG_WARNING.call(logger, line(message));
     }
 
     @Override
     public void error(String message, Throwable cause) {
-        Member.LOG_ERROR.call(logger, line(message), cause);
+        Symbol.LOG_ERROR.call(logger, line(message), cause);
     }
 
     /** Keeps the message on one line, because it can contain names that clients chose. */

@@ -6,8 +6,8 @@ import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.offsets.StockOffsetTable;
 import io.tidemark.broker.host.release.Mechanism;
 import io.tidemark.broker.host.release.Mechanisms;
-import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.release.RocketMqVersion;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.RuntimeInfo;
 import io.tidemark.broker.host.reports.ClusterBrokers;
 import io.tidemark.broker.host.reports.Heartbeats;
@@ -22,9 +22,9 @@ import io.tidemark.broker.host.resets.ConfiguredResets;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.lag.Reporter;
 import io.tidemark.broker.lag.SentResets;
-import io.tidemark.broker.member.KnownPeers;
-import io.tidemark.broker.member.MemberReporter;
-import io.tidemark.broker.member.Neighbours;
+import io.tidemark.broker.replica.KnownPeers;
+import io.tidemark.broker.replica.Neighbours;
+import io.tidemark.broker.replica.ReplicaReporter;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.survivor.SavedMessages;
 import io.tidemark.broker.sync.Replicator;
@@ -33,7 +33,7 @@ import io.tidemark.broker.sync.SystemEnvironment;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.ClusterGuard;
-import io.tidemark.broker.wire.MemberReport;
+import io.tidemark.broker.wire.ReplicaReport;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.TidemarkConnection;
 import java.io.IOException;
@@ -99,10 +99,10 @@ public final class Installation {
 
     /** Returns the broker's settings. A broker in a container registers them only later, but knows its file. */
     private static Properties brokerConf(BrokerController controller) {
-        Object file = Member.SETTINGS_FILE.call(controller.getBrokerConfig());
+        Object file = Symbol.SETTINGS_FILE.call(controller.getBrokerConfig());
         // Outside a container, brokerConfigPath is only where updateBrokerConfig saves, and may be empty.
-        if (file == null || !Member.IN_CONTAINER.isTrue(controller.getBrokerConfig())) {
-            return (Properties) Member.ALL_SETTINGS.get(Member.CONFIGURATION.get(controller));
+        if (file == null || !Symbol.IN_CONTAINER.isTrue(controller.getBrokerConfig())) {
+            return (Properties) Symbol.ALL_SETTINGS.get(Symbol.CONFIGURATION.get(controller));
         }
         try {
             return PluginSettings.read(Paths.get(file.toString()));
@@ -132,10 +132,10 @@ public final class Installation {
         version.requireSupported();
         version.warnIfUntested(logger);
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
-        Mechanisms mechanisms = new Mechanisms(version, Member.USES_DLEDGER.isTrue(controller.getMessageStoreConfig()));
+        Mechanisms mechanisms = new Mechanisms(version, Symbol.USES_DLEDGER.isTrue(controller.getMessageStoreConfig()));
         if (!mechanisms.isOn(Mechanism.OFFSETS)) {
             if (!settings.strict()) {
-                UnsupportedMember.report(controller, settings, identity(mode, version), mechanisms, logger);
+                UnsupportedReplica.report(controller, settings, identity(mode, version), mechanisms, logger);
             }
             throw new IllegalStateException(mechanisms.defect());
         }
@@ -168,7 +168,7 @@ public final class Installation {
         }
         Heartbeats heartbeats = new Heartbeats(logger);
         ClusterBrokers cluster = new ClusterBrokers(controller, logger);
-        MemberReporter member = new MemberReporter(
+        ReplicaReporter member = new ReplicaReporter(
                 broker::address,
                 identity(mode, version),
                 () -> mechanisms.amend(dledger == null ? replicator.forecast() : dledger.amend(replicator.forecast())),
@@ -233,7 +233,7 @@ public final class Installation {
     }
 
     /** The JVM waits for the last writes. A broker that is removed from a container leaves no hook behind. */
-    private static void startThreads(ReplicatorThreads threads, MemberReporter member) {
+    private static void startThreads(ReplicatorThreads threads, ReplicaReporter member) {
         Runnable shutdown = () -> {
             threads.close();
             member.awaitGoodbye();
@@ -250,8 +250,8 @@ public final class Installation {
         });
     }
 
-    private static MemberReport.Identity identity(Mode mode, RocketMqVersion version) {
-        return new MemberReport.Identity(
+    private static ReplicaReport.Identity identity(Mode mode, RocketMqVersion version) {
+        return new ReplicaReport.Identity(
                 ThreadLocalRandom.current().nextLong(),
                 mode.name().toLowerCase(Locale.ROOT),
                 Objects.toString(Installation.class.getPackage().getImplementationVersion(), ""),

@@ -14,13 +14,13 @@ import io.tidemark.broker.host.progress.TimerMessages;
 import io.tidemark.broker.host.progress.TransactionChecks;
 import io.tidemark.broker.host.release.Mechanism;
 import io.tidemark.broker.host.release.Mechanisms;
-import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.release.RocketMqVersion;
-import io.tidemark.broker.host.replicas.DledgerReplication;
-import io.tidemark.broker.host.replicas.HaReplication;
-import io.tidemark.broker.host.replicas.NoReplication;
-import io.tidemark.broker.host.replicas.Rejoin;
-import io.tidemark.broker.member.Replication;
+import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.host.replication.DledgerReplication;
+import io.tidemark.broker.host.replication.HaReplication;
+import io.tidemark.broker.host.replication.NoReplication;
+import io.tidemark.broker.host.replication.Rejoin;
+import io.tidemark.broker.replica.Replication;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.Catalog;
@@ -86,7 +86,7 @@ final class RocketMqBroker implements Broker {
         this.offsets = offsets;
         this.log = new RocketMqLog(controller, version, flushIntervalMillis);
         Object scheduler =
-                Member.SCHEDULE.exists() ? Member.SCHEDULE.get(controller) : Member.SCHEDULE_OF_STORE.get(log.store());
+                Symbol.SCHEDULE.exists() ? Symbol.SCHEDULE.get(controller) : Symbol.SCHEDULE_OF_STORE.get(log.store());
         // The verdict of a release before 4.9.4 needs the offsets to name them as an exception.
         this.delayLevels = mechanisms.isOn(Mechanism.DELAY_LEVELS) || version.restartsQueues()
                 ? RocketMqDelayLevels.of(scheduler)
@@ -96,12 +96,12 @@ final class RocketMqBroker implements Broker {
         this.files = new RocketMqFiles(
                 Paths.get(controller.getMessageStoreConfig().getStorePathRootDir()),
                 offsets.file(),
-                Paths.get((String) Member.DELAY_FILE.get(scheduler)),
+                Paths.get((String) Symbol.DELAY_FILE.get(scheduler)),
                 flushes);
-        this.controllerMode = Member.CONTROLLER_MODE.isTrue(controller.getBrokerConfig());
-        this.slaveMayAct = Member.SLAVE_MAY_ACT.isTrue(controller.getBrokerConfig());
+        this.controllerMode = Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig());
+        this.slaveMayAct = Symbol.SLAVE_MAY_ACT.isTrue(controller.getBrokerConfig());
         this.endsLongPolls = mode != Mode.OBSERVE && mechanisms.isOn(Mechanism.SURVIVORS);
-        this.running = (AtomicBoolean) Member.RUNNING.get(controller.getPullRequestHoldService());
+        this.running = (AtomicBoolean) Symbol.RUNNING.get(controller.getPullRequestHoldService());
         this.popCommitter = mode == Mode.OBSERVE ? null : new PopCommitter(controller);
         this.rejoin = mode == Mode.OBSERVE ? null : Rejoin.of(controller);
         Object member = log.dledgerState();
@@ -119,7 +119,7 @@ final class RocketMqBroker implements Broker {
         if (mechanisms.isOn(Mechanism.POP_RETRIES)) {
             ownServices.addAll(PopRetries.install(controller, this, log.writeBarrier()));
         }
-        Object timers = Member.TIMER_STORE.call(controller);
+        Object timers = Symbol.TIMER_STORE.call(controller);
         if (timers != null && mechanisms.isOn(Mechanism.TIMERS)) {
             ownServices.add(TimerMessages.install(timers, log, mode));
         }
@@ -147,10 +147,10 @@ final class RocketMqBroker implements Broker {
     private Role readRole() {
         if (!running.get()) {
             // A container also shuts a broker down after a failed start.
-            return hasStarted || Member.SHUT_DOWN.isTrue(controller) ? Role.STOPPED : Role.STARTING;
+            return hasStarted || Symbol.SHUT_DOWN.isTrue(controller) ? Role.STOPPED : Role.STARTING;
         }
         hasStarted = true;
-        if (Member.ISOLATED.isTrue(controller)) {
+        if (Symbol.ISOLATED.isTrue(controller)) {
             return Role.STARTING;
         }
         if (hasSlaveRole()) {
@@ -186,9 +186,9 @@ final class RocketMqBroker implements Broker {
     private static Supplier<Role> dledgerRole(Object member) {
 
         return () -> {
-            long term = (Long) Member.TERM.get(member);
-            boolean leads = Member.LEADS.isTrue(member);
-            return leads && term == (Long) Member.TERM.get(member) ? Role.master(term) : Role.STARTING;
+            long term = (Long) Symbol.TERM.get(member);
+            boolean leads = Symbol.LEADS.isTrue(member);
+            return leads && term == (Long) Symbol.TERM.get(member) ? Role.master(term) : Role.STARTING;
         };
     }
 
@@ -214,7 +214,7 @@ final class RocketMqBroker implements Broker {
         if (member != null) {
             return new DledgerReplication(member);
         }
-        Object service = Member.HA_SERVICE.call(log.store());
+        Object service = Symbol.HA_SERVICE.call(log.store());
         return service == null ? new NoReplication() : new HaReplication(service);
     }
 
@@ -287,7 +287,7 @@ final class RocketMqBroker implements Broker {
 
     @Override
     public boolean hasLocalPopRecords() {
-        if (Member.LOCAL_POP_RECORDS.isTrue(controller.getBrokerConfig())) {
+        if (Symbol.LOCAL_POP_RECORDS.isTrue(controller.getBrokerConfig())) {
             hasLocalPopRecords = true;
         }
         return hasLocalPopRecords;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * request timeout plus a watch's {@code waitMillis}, and sends a write only once. After a failure that another node might
  * not have, the next call connects to the next server. Writes move to the leader when a follower responds to one.
  */
-public final class TidemarkConnection implements Tidemark, MemberSink {
+public final class TidemarkConnection implements Tidemark, ReplicaSink {
     static final int DESCRIBE_CLAIM = 11019;
     private static final int CLAIM_BROKER = 11020;
     private static final int WRITE_BROKER_OFFSETS = 11021;
@@ -161,7 +161,7 @@ public final class TidemarkConnection implements Tidemark, MemberSink {
     }
 
     @Override
-    public Retirements reportMember(MemberReport report) throws IOException {
+    public Retirements reportMember(ReplicaReport report) throws IOException {
         // Nodes ignore a duplicate, so a silent node need not delay the report.
         return cluster.read(
                 () -> request(REPORT_MEMBER).body(report.toBytes()),

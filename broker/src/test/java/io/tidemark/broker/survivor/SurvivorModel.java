@@ -40,13 +40,13 @@ final class SurvivorModel {
     private final Set<Integer> processed = new HashSet<>();
     private long nanos;
     private int lastMessage;
-    private Member master = new Member();
-    private Member slave = new Member();
+    private Replica master = new Replica();
+    private Replica slave = new Replica();
     private Client client;
     /** Whether the last failover has lost a message that the consumer has pulled. */
     private boolean hasLostTail;
 
-    private final class Member {
+    private final class Replica {
         final FakeHost host = new FakeHost();
         final Survivors survivors = new Survivors(
                 host, new SavedMessages(false, () -> "", (kind, text) -> {}, new RecordedLog()), () -> nanos);
@@ -60,19 +60,19 @@ final class SurvivorModel {
     }
 
     private final class Client {
-        final Map<Member, Connection> connections = new HashMap<>();
+        final Map<Replica, Connection> connections = new HashMap<>();
         final TreeMap<Long, Integer> cache = new TreeMap<>();
-        Member route = master;
+        Replica route = master;
         /** Where a pull waits for messages, and whether that broker was master when it arrived. */
         @Nullable
-        Member polled;
+        Replica polled;
 
         boolean polledMaster;
         long next;
         long committed;
 
-        Connection to(Member member) {
-            return connections.computeIfAbsent(member, first -> new Connection("client", false) {
+        Connection to(Replica replica) {
+            return connections.computeIfAbsent(replica, first -> new Connection("client", false) {
                 @Override
                 protected boolean isOpen() {
                     return connections.containsValue(this);
@@ -120,7 +120,7 @@ final class SurvivorModel {
             }
         }
 
-        void receive(Member from) {
+        void receive(Replica from) {
             if (from.host.longPolls == 0 && slaves == Slaves.REJECT) {
                 polled = null;
             } else if (next < from.host.end) {
@@ -214,7 +214,7 @@ final class SurvivorModel {
 
     /** The old master stays up, with its connections and long polls, and cuts its log to the new master's. */
     private void failOver() {
-        Member old = master;
+        Replica old = master;
         master = slave;
         slave = old;
         hasLostTail = client.next > master.host.end;

@@ -57,9 +57,9 @@ class GoldenFramesTest {
         RepeatCount repeats = new RepeatCount();
         repeats.add("g", false, 560, false);
         repeats.addOwn(40, true);
-        MemberReport report = new MemberReport(
+        ReplicaReport report = new ReplicaReport(
                 "10.0.0.2:10911",
-                new MemberReport.Identity(4242, "full", "1.2.3", "5.3.3"),
+                new ReplicaReport.Identity(4242, "full", "1.2.3", "5.3.3"),
                 17,
                 false,
                 new Forecast(
@@ -74,12 +74,12 @@ class GoldenFramesTest {
                         List.of("caf\u00e9")),
                 "10.0.0.2:40000",
                 List.of(
-                        new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
-                        new MemberReport.Peer("10.0.0.3:40001", false, 70)),
+                        new ReplicaReport.Peer("10.0.0.1:10912", true, 9_000),
+                        new ReplicaReport.Peer("10.0.0.3:40001", false, 70)),
                 List.of(new Uncovered("late-commits", "Late.", "Commit.", Set.of("caf\u00e9"), 550)),
                 Map.of());
 
-        assertThat(((MemberSink) tidemark).reportMember(report).membersMillis).isEqualTo(-1);
+        assertThat(((ReplicaSink) tidemark).reportMember(report).membersMillis).isEqualTo(-1);
         assertSent("member-request-running");
     }
 

@@ -47,7 +47,7 @@ record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
         try (RowPrinter rows = output.rows(
                 terminal,
                 List.of("role", "address", "state", "mode", "pluginVersion", "rocketMqVersion", "behindMillis"))) {
-            for (BrokerSummary.Member member : broker.members()) {
+            for (BrokerSummary.Replica member : broker.members()) {
                 rows.row(
                         member.role(),
                         member.address(),

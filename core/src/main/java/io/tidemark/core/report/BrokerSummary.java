@@ -26,14 +26,14 @@ public record BrokerSummary(
         long periodMillis,
         @Nullable Repeats running,
         @Nullable Repeats restarted,
-        List<Member> members) {
+        List<Replica> members) {
     /**
      * A master or slave.
      *
      * @param role in words, such as "former master (vanished)"
      * @param behindMillis -1 if unknown
      */
-    public record Member(
+    public record Replica(
             String address,
             String role,
             BrokerState state,
@@ -104,14 +104,14 @@ public record BrokerSummary(
     }
 
     /** After a failover, the previous master's last report still names it as the master. */
-    private static Member member(BrokerVerdict.Member member, BrokerVerdict broker) {
+    private static Replica member(BrokerVerdict.Member member, BrokerVerdict broker) {
         boolean hasMaster = broker.members().stream()
                 .anyMatch(each -> each.role().endsWith("master") && each.state().equals("reporting"));
         String role = member.state().equals("reporting")
                 ? member.role()
                 : (hasMaster && member.role().endsWith("master") ? "former master" : member.role()) + " ("
                         + member.state() + ")";
-        return new Member(
+        return new Replica(
                 member.address(),
                 role,
                 BrokerState.of(member),

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 public final class NodeState {
 
     private final StoreSettings settings;
-    private final Replica replica;
+    private final LocalMember localMember;
     private final Members members;
     private final Leadership leadership;
     private final PeerDirectory peers;
@@ -25,13 +25,13 @@ public final class NodeState {
     /** Creates the reporter; {@code warnings} supplies the node's active warnings, one line each. */
     public NodeState(
             StoreSettings settings,
-            Replica replica,
+            LocalMember localMember,
             Members members,
             Leadership leadership,
             PeerDirectory peers,
             Supplier<List<String>> warnings) {
         this.settings = settings;
-        this.replica = replica;
+        this.localMember = localMember;
         this.members = members;
         this.leadership = leadership;
         this.peers = peers;
@@ -53,7 +53,7 @@ public final class NodeState {
         return new StoreStatus(
                 settings.nodeId(),
                 clusterId,
-                replica.role(),
+                localMember.role(),
                 leader,
                 leaderClient,
                 view.term(),
@@ -69,9 +69,9 @@ public final class NodeState {
                 settings.nodeId(),
                 Members.address(members.self()),
                 settings.clientAddress(),
-                AppliedIndex.of(replica.node()),
+                AppliedIndex.of(localMember.node()),
                 lacksElectionTimer,
-                replica.role().name(),
+                localMember.role().name(),
                 leadership.view().term(),
                 String.join("\n", warnings.get()),
                 FormatLevel.NEWEST,

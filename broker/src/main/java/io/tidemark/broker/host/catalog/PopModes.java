@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.catalog;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import java.util.Map;
 
 /** The rows that {@code mqadmin setConsumeMode} has set to POP. */
@@ -12,7 +12,7 @@ final class PopModes {
         long sum = 0;
         for (Map.Entry<?, ?> topic : modes.entrySet()) {
             for (Map.Entry<?, ?> group : ((Map<?, ?>) topic.getValue()).entrySet()) {
-                if (String.valueOf(Member.CONSUME_MODE.call(group.getValue())).equals("POP")) {
+                if (String.valueOf(Symbol.CONSUME_MODE.call(group.getValue())).equals("POP")) {
                     sum += 1
                             + Integer.toUnsignedLong(31 * topic.getKey().hashCode()
                                     + group.getKey().hashCode());

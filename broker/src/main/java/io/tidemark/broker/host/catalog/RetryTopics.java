@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.catalog;
 
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.Collections;
@@ -35,7 +35,7 @@ final class RetryTopics {
         this.controller = controller;
         this.offsets = offsets;
         this.log = log;
-        this.usesRocksDb = Member.ROCKSDB_QUEUES.isTrue(controller.getMessageStoreConfig());
+        this.usesRocksDb = Symbol.ROCKSDB_QUEUES.isTrue(controller.getMessageStoreConfig());
     }
 
     static boolean isCreatedOnDemand(String topic) {
@@ -82,7 +82,7 @@ final class RetryTopics {
             return;
         }
         TopicConfig origin = controller.getTopicConfigManager().selectTopicConfig(source);
-        int queues = origin != null && Member.SEPARATE_RETRY_QUEUES.isTrue(controller.getBrokerConfig())
+        int queues = origin != null && Symbol.SEPARATE_RETRY_QUEUES.isTrue(controller.getBrokerConfig())
                 ? origin.getWriteQueueNums()
                 : 1;
         for (int queueId = 0; queueId < queues; queueId++) {

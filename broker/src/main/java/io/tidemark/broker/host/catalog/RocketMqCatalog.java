@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.catalog;
 
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.Catalog;
 import io.tidemark.broker.sync.port.Role;
@@ -61,7 +61,7 @@ public final class RocketMqCatalog implements Catalog {
         this.log = log;
         this.offsets = offsets;
         this.retryTopics = new RetryTopics(controller, offsets, log);
-        this.modes = Member.MODE_MANAGER.call(Member.ASSIGNMENTS.call(controller));
+        this.modes = Symbol.MODE_MANAGER.call(Symbol.ASSIGNMENTS.call(controller));
     }
 
     /** Must be polled by one thread. */
@@ -80,7 +80,7 @@ public final class RocketMqCatalog implements Catalog {
 
     @Override
     public long popModes() {
-        return modes == null ? 0 : PopModes.digest((Map<?, ?>) Member.CONSUME_MODES.get(modes));
+        return modes == null ? 0 : PopModes.digest((Map<?, ?>) Symbol.CONSUME_MODES.get(modes));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.tidemark.broker.host.dledger;
 
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.StockProcessor;
-import io.tidemark.broker.member.Gap;
+import io.tidemark.broker.replica.Gap;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Uncovered;
@@ -43,7 +43,7 @@ public final class DledgerQueues {
                         || controller.getTopicConfigManager().selectTopicConfig(topic) != null);
         // RocketMQ takes this lock only later. Closing a second channel of the file would release the process's locks.
         try (FileLock lock =
-                ((RandomAccessFile) Member.LOCK_FILE.get(store)).getChannel().tryLock(0, 1, false)) {
+                ((RandomAccessFile) Symbol.LOCK_FILE.get(store)).getChannel().tryLock(0, 1, false)) {
             if (lock == null) {
                 throw new IOException("another process has locked " + log.file("lock") + "; run one broker on a store");
             }

@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.dledger;
 
-import io.tidemark.broker.host.release.Member;
-import io.tidemark.broker.member.LineFile;
+import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.replica.LineFile;
 import java.io.File;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +34,7 @@ final class DledgerStore {
     DledgerStore(DefaultMessageStore store, Consumer<String> warnings) {
         this.store = store;
         this.usesRocksDb = store.getMessageStoreConfig().isEnableRocksDBStore()
-                || Member.DOUBLE_QUEUES.isTrue(store.getMessageStoreConfig());
+                || Symbol.DOUBLE_QUEUES.isTrue(store.getMessageStoreConfig());
         this.beganWithoutQueues = Arrays.equals(file("consumequeue").list(), new String[0]);
         this.deletionFile = new LineFile(file("tidemark.deleted").toPath(), "deleted messages can return", warnings);
         for (String line : deletionFile.read(Integer.MAX_VALUE)) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.log.WriteBarrier;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +48,7 @@ public final class FollowerCopies {
             return;
         }
 
-        FollowerCopies copies = new FollowerCopies(() -> Member.LEADS.isTrue(state), log.writeBarrier(), MAJORITY_WAIT);
+        FollowerCopies copies = new FollowerCopies(() -> Symbol.LEADS.isTrue(state), log.writeBarrier(), MAJORITY_WAIT);
         for (StockProcessor stock : StockProcessor.of(controller, GET_ALL_CONSUMER_OFFSET)) {
             stock.wrap((connection, request) -> {
                 RemotingCommand response = stock.processor.processRequest(connection, request);

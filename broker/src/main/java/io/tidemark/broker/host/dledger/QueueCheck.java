@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.dledger;
 
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -36,8 +36,8 @@ final class QueueCheck {
     /** Checks each queue's last entry, which any earlier gap has shifted, and returns how many recent messages are missing. */
     long checkStore() {
         if (log.store.getMessageStoreConfig().isRecheckReputOffsetFromCq()
-                && Member.INDEXED_END.isOf(log.store.getQueueStore())
-                && (Long) Member.INDEXED_END.get(log.store.getQueueStore()) <= 0) {
+                && Symbol.INDEXED_END.isOf(log.store.getQueueStore())
+                && (Long) Symbol.INDEXED_END.get(log.store.getQueueStore()) <= 0) {
             return 0; // RocketMQ is about to build the queues.
         }
         for (ConsumeQueueInterface queue : log.queues()) {

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.dledger;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -91,7 +91,7 @@ final class QueueRepair {
 
     /** RocketMQ cuts a queue only in memory, so the next start would find the entries again. */
     private static void eraseCutEntries(ConsumeQueueInterface queue) throws IOException {
-        MappedFile file = ((MappedFileQueue) Member.QUEUE_FILES.get(queue)).getLastMappedFile();
+        MappedFile file = ((MappedFileQueue) Symbol.QUEUE_FILES.get(queue)).getLastMappedFile();
         if (file == null) {
             return;
         }

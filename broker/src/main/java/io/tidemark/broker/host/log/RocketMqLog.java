@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.log;
 
-import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.release.RocketMqVersion;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.MessageLog;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -72,23 +72,23 @@ public final class RocketMqLog implements MessageLog {
         this.flushIntervalMillis = flushIntervalMillis;
         restartsQueues = version.restartsQueues();
         topics = topic -> controller.getTopicConfigManager().selectTopicConfig(topic) != null;
-        staticTopics = Member.STATIC_TOPICS.call(controller);
+        staticTopics = Symbol.STATIC_TOPICS.call(controller);
         config = controller.getMessageStoreConfig();
         withPlugins = controller.getMessageStore();
         store = storeOf(controller);
-        files = (MappedFileQueue) Member.LOG_FILES.get(store.getCommitLog());
-        replication = Member.HA_SERVICE.call(store);
-        hasEpochs = Member.EPOCHS.isOf(replication);
-        replicationSignal = Member.HA_SIGNAL.call(replication);
-        slaves = replication == null ? new AtomicInteger() : (AtomicInteger) Member.SLAVE_COUNT.get(replication);
-        slavePosition = replication == null ? new AtomicLong() : (AtomicLong) Member.SLAVE_POSITION.get(replication);
-        elector = config.isEnableDLegerCommitLog() ? Member.ELECTOR.get(dledgerServer()) : null;
+        files = (MappedFileQueue) Symbol.LOG_FILES.get(store.getCommitLog());
+        replication = Symbol.HA_SERVICE.call(store);
+        hasEpochs = Symbol.EPOCHS.isOf(replication);
+        replicationSignal = Symbol.HA_SIGNAL.call(replication);
+        slaves = replication == null ? new AtomicInteger() : (AtomicInteger) Symbol.SLAVE_COUNT.get(replication);
+        slavePosition = replication == null ? new AtomicLong() : (AtomicLong) Symbol.SLAVE_POSITION.get(replication);
+        elector = config.isEnableDLegerCommitLog() ? Symbol.ELECTOR.get(dledgerServer()) : null;
     }
 
     public static DefaultMessageStore storeOf(BrokerController controller) {
         Object outermost = controller.getMessageStore();
         while (!(outermost instanceof DefaultMessageStore)) {
-            outermost = Member.INNER_STORE.get(outermost);
+            outermost = Symbol.INNER_STORE.get(outermost);
         }
         return (DefaultMessageStore) outermost;
     }
@@ -110,7 +110,7 @@ public final class RocketMqLog implements MessageLog {
     /** Returns DLedger's record of this member's role and term, or null without DLedger. */
     @Nullable
     public Object dledgerState() {
-        return config.isEnableDLegerCommitLog() ? Member.DLEDGER_STATE.get(dledgerServer()) : null;
+        return config.isEnableDLegerCommitLog() ? Symbol.DLEDGER_STATE.get(dledgerServer()) : null;
     }
 
     public WriteBarrier writeBarrier() {
@@ -118,7 +118,7 @@ public final class RocketMqLog implements MessageLog {
     }
 
     private Object dledgerServer() {
-        return Member.DLEDGER_SERVER.get(store.getCommitLog());
+        return Symbol.DLEDGER_SERVER.get(store.getCommitLog());
     }
 
     @Override
@@ -139,7 +139,7 @@ public final class RocketMqLog implements MessageLog {
 
     @Override
     public long leaderlessMillis() {
-        Long heardMillis = (Long) Member.LEADER_HEARD.call(elector);
+        Long heardMillis = (Long) Symbol.LEADER_HEARD.call(elector);
         return heardMillis == null || heardMillis < 0 ? 0 : Math.max(0, System.currentTimeMillis() - heardMillis);
     }
 
@@ -159,7 +159,7 @@ public final class RocketMqLog implements MessageLog {
         return hasEpochs
                 && !isWrittenByOthers()
                 && hasReplica()
-                && (Integer) Objects.requireNonNull(Member.ELECTABLE_MEMBERS.call(replication, end())) > 1;
+                && (Integer) Objects.requireNonNull(Symbol.ELECTABLE_MEMBERS.call(replication, end())) > 1;
     }
 
     @Override
@@ -175,7 +175,7 @@ public final class RocketMqLog implements MessageLog {
     /** An asynchronous master sends only every 100 ms. A slave would then have a whole round more than Tidemark's offsets cover. */
     @Override
     public void replicate() {
-        Member.WAKE_REPLICATION.call(replicationSignal);
+        Symbol.WAKE_REPLICATION.call(replicationSignal);
     }
 
     @Override
@@ -283,7 +283,7 @@ public final class RocketMqLog implements MessageLog {
 
     /** Whether the topic's consumers use logical offsets, which differ from those in the table. */
     public boolean isStatic(String topic) {
-        return Member.STATIC_TOPIC.call(staticTopics, topic) != null;
+        return Symbol.STATIC_TOPIC.call(staticTopics, topic) != null;
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.log;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,11 +15,11 @@ public interface WriteBarrier {
 
     /** Returns the barrier of a {@code DLedgerServer}. */
     static WriteBarrier ofDledger(Object server) {
-        Object store = Member.DLEDGER_STORE.get(server);
+        Object store = Symbol.DLEDGER_STORE.get(server);
 
         return () -> {
-            long index = (Long) Member.WRITTEN_INDEX.get(store);
-            return () -> (Long) Member.COMMITTED_INDEX.get(store) >= index;
+            long index = (Long) Symbol.WRITTEN_INDEX.get(store);
+            return () -> (Long) Symbol.COMMITTED_INDEX.get(store) >= index;
         };
     }
 }

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.offsets;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,19 +18,19 @@ public final class PullOffsets {
 
     public PullOffsets(BrokerController controller) {
         manager = controller.getConsumerOffsetManager();
-        needsRequests = !Member.PULL_OFFSETS.exists();
+        needsRequests = !Symbol.PULL_OFFSETS.exists();
     }
 
     /** Returns the offsets after the last pulled messages of a row, by queue id. */
     @SuppressWarnings("unchecked") // the type of RocketMQ's field
     public Map<Integer, Long> of(String row) {
-        Map<String, Map<Integer, Long>> table = (Map<String, Map<Integer, Long>>) Member.PULL_OFFSETS.call(manager);
+        Map<String, Map<Integer, Long>> table = (Map<String, Map<Integer, Long>>) Symbol.PULL_OFFSETS.call(manager);
         return (table == null ? own : table).getOrDefault(row, Collections.emptyMap());
     }
 
     /** Records a pull that the broker has processed. A pull without a response waits at the queue's end, and gets the next message. */
     public void record(String row, int queueId, long offset, @Nullable RemotingCommand response) {
-        Long next = response == null ? (Long) (offset + 1) : (Long) Member.NEXT_PULL.call(response.readCustomHeader());
+        Long next = response == null ? (Long) (offset + 1) : (Long) Symbol.NEXT_PULL.call(response.readCustomHeader());
         if (next != null) {
             Map<Integer, Long> queues = own.get(row);
             (queues != null ? queues : own.computeIfAbsent(row, first -> new ConcurrentHashMap<>())).put(queueId, next);

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.offsets;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.lineage.TableMark;
@@ -55,10 +55,10 @@ public final class StockOffsetTable implements BrokerOffsets {
         this.mode = mode;
         this.manager = controller.getConsumerOffsetManager();
         this.table = new ObservedTable(manager, manager.getOffsetTable());
-        Member.SET_TABLE.call(manager, table);
+        Symbol.SET_TABLE.call(manager, table);
         this.resets = resets;
-        this.savesOnlyCommits = Objects.equals(Member.CONFIG_STORE.call(controller.getBrokerConfig()), "v2")
-                || Member.SAVES_INCREMENTALLY.isTrue(controller.getBrokerConfig());
+        this.savesOnlyCommits = Objects.equals(Symbol.CONFIG_STORE.call(controller.getBrokerConfig()), "v2")
+                || Symbol.SAVES_INCREMENTALLY.isTrue(controller.getBrokerConfig());
     }
 
     /** Returns the file in which the manager keeps its table, or null if it uses RocksDB. */
@@ -137,7 +137,7 @@ public final class StockOffsetTable implements BrokerOffsets {
         Map<Integer, Long> removed = table.remove(row);
         if (removed != null) {
             removed.keySet().forEach(queueId -> cancelReset(row, queueId));
-            Member.REMOVE_STORED_ROW.call(manager, row);
+            Symbol.REMOVE_STORED_ROW.call(manager, row);
         }
     }
 

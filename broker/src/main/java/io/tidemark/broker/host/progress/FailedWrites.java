@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.progress;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.Role;
 import org.apache.rocketmq.broker.BrokerController;
@@ -25,8 +25,8 @@ public final class FailedWrites {
     /** Must be called before the broker starts. */
     public FailedWrites(BrokerController controller, DefaultMessageStore store, Mode mode) {
         this.store = store;
-        boolean hasBridge = Member.BRIDGE.exists();
-        this.dropsWhileBusy = !hasBridge && Member.ASYNC_DELAYS.isTrue(controller.getMessageStoreConfig());
+        boolean hasBridge = Symbol.BRIDGE.exists();
+        this.dropsWhileBusy = !hasBridge && Symbol.ASYNC_DELAYS.isTrue(controller.getMessageStoreConfig());
         if (hasBridge) {
             WatchedBridge.install(controller, mode != Mode.OBSERVE, () -> failed = true);
         }

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.progress;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.Role;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.ServiceThread;
@@ -17,7 +17,7 @@ public final class PopCommitter {
     private Role role = Role.STARTING;
 
     public PopCommitter(BrokerController controller) {
-        thread = (ServiceThread) Member.POP_COMMITTER.call(Member.POP_PROCESSOR.call(controller));
+        thread = (ServiceThread) Symbol.POP_COMMITTER.call(Symbol.POP_PROCESSOR.call(controller));
     }
 
     /** Ends the sleep at each new role, while a new master still holds its POP requests. A needless wake-up does no harm. */

@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.progress;
 
 import io.tidemark.broker.host.log.WriteBarrier;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.OwnService;
@@ -34,13 +34,13 @@ public final class PopRetries implements OwnService {
 
     /** Replaces the revive threads of a broker that has not started them. */
     public static List<OwnService> install(BrokerController controller, Broker broker, WriteBarrier barrier) {
-        Object processor = Member.ACKS.get(controller);
-        String topic = (String) Member.REVIVE_TOPIC.get(processor);
-        Object[] threads = (Object[]) Member.REVIVE_THREADS.get(processor);
+        Object processor = Symbol.ACKS.get(controller);
+        String topic = (String) Symbol.REVIVE_TOPIC.get(processor);
+        Object[] threads = (Object[]) Symbol.REVIVE_THREADS.get(processor);
         List<OwnService> queues = new ArrayList<>();
         for (int queueId = 0; queueId < threads.length; queueId++) {
             HeldReviveService service = new HeldReviveService(controller, topic, queueId);
-            service.setShouldRunPopRevive((Boolean) Member.REVIVES.get(threads[queueId]));
+            service.setShouldRunPopRevive((Boolean) Symbol.REVIVES.get(threads[queueId]));
             threads[queueId] = service;
             queues.add(new PopRetries(service, topic, queueId, broker, barrier));
         }
@@ -55,7 +55,7 @@ public final class PopRetries implements OwnService {
     @Override
     public synchronized Cursor cursor() {
         long committed = offset.get();
-        Map<?, ?> retries = (Map<?, ?>) Member.RETRIES_IN_FLIGHT.call(service);
+        Map<?, ?> retries = (Map<?, ?>) Symbol.RETRIES_IN_FLIGHT.call(service);
         boolean isIdle = retries == null || retries.isEmpty();
         if (isIdle && !service.isReleased()) {
             settled.set(committed);

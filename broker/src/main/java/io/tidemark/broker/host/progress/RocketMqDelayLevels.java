@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.progress;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.DelayLevels;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,11 +56,11 @@ public final class RocketMqDelayLevels implements DelayLevels {
     @SuppressWarnings("unchecked")
     public static DelayLevels of(Object service) {
         return new RocketMqDelayLevels(
-                (AtomicBoolean) Member.DELAYS_STARTED.get(service),
-                (Map<Integer, Long>) Member.DELAY_OFFSETS.get(service),
-                ((Map<Integer, ?>) Member.DELAYS.get(service)).keySet(),
-                () -> Member.DELAY_EXECUTOR.call(service),
-                (level, offset) -> (Runnable) Member.NEW_DELIVERY.create(service, level, offset));
+                (AtomicBoolean) Symbol.DELAYS_STARTED.get(service),
+                (Map<Integer, Long>) Symbol.DELAY_OFFSETS.get(service),
+                ((Map<Integer, ?>) Symbol.DELAYS.get(service)).keySet(),
+                () -> Symbol.DELAY_EXECUTOR.call(service),
+                (level, offset) -> (Runnable) Symbol.NEW_DELIVERY.create(service, level, offset));
     }
 
     /** Returns levels that never start, so that the plug-in neither publishes nor takes their offsets. */

@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.progress;
 
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.OwnService;
@@ -30,30 +30,30 @@ public final class TimerMessages implements OwnService {
 
     private TimerMessages(TimerMessageStore timers, MessageStore store, Mode mode) {
         this.timers = timers;
-        this.saved = (TimerCheckpoint) Member.TIMER_CHECKPOINT.get(timers);
+        this.saved = (TimerCheckpoint) Symbol.TIMER_CHECKPOINT.get(timers);
         this.store = store;
 
-        int capacity = ((BlockingQueue<?>) Member.DUE_TIMERS.get(timers)).remainingCapacity();
+        int capacity = ((BlockingQueue<?>) Symbol.DUE_TIMERS.get(timers)).remainingCapacity();
         this.deliveries = new TimerDeliveries(capacity, mode, this::delivers, this::uncount);
     }
 
     /** Replaces the queue of a {@code TimerMessageStore} that has not started, and adds a {@link TimerRewind}. */
     public static OwnService install(Object timers, RocketMqLog log, Mode mode) {
         TimerMessages service = new TimerMessages((TimerMessageStore) timers, log.store(), mode);
-        Member.DUE_TIMERS.set(timers, service.deliveries);
+        Symbol.DUE_TIMERS.set(timers, service.deliveries);
         if (mode != Mode.OBSERVE) {
             TimerRewind rewind = new TimerRewind(
                     () -> log.queueEnd(TimerMessageStore.TIMER_TOPIC, 0),
                     service.timers::getQueueOffset,
-                    offset -> Member.TIMER_READ_OFFSET.set(timers, offset));
+                    offset -> Symbol.TIMER_READ_OFFSET.set(timers, offset));
             log.store().getDispatcherList().addFirst(rewind);
         }
         return service;
     }
 
     private boolean delivers() {
-        return Member.DELIVERS_TIMERS.isTrue(timers)
-                && Objects.equals(Member.TIMER_STATE.get(timers), TimerMessageStore.RUNNING);
+        return Symbol.DELIVERS_TIMERS.isTrue(timers)
+                && Objects.equals(Symbol.TIMER_STATE.get(timers), TimerMessageStore.RUNNING);
     }
 
     /** Takes a message out of the broker's count of waiting ones, which has only those that entered the wheel. */
@@ -94,7 +94,7 @@ public final class TimerMessages implements OwnService {
     }
 
     private boolean usesRocksDb() {
-        return Member.ROCKSDB_TIMERS.isTrue(store.getMessageStoreConfig());
+        return Symbol.ROCKSDB_TIMERS.isTrue(store.getMessageStoreConfig());
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.progress;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -33,7 +33,7 @@ final class WatchedBridge extends EscapeBridge {
     }
 
     static void install(BrokerController controller, boolean retries, Runnable onFailure) {
-        Member.BRIDGE.set(controller, new WatchedBridge(controller, retries, onFailure));
+        Symbol.BRIDGE.set(controller, new WatchedBridge(controller, retries, onFailure));
     }
 
     @Override
@@ -52,7 +52,7 @@ final class WatchedBridge extends EscapeBridge {
     private PutMessageResult watch(Supplier<PutMessageResult> write) {
         PutMessageResult result = null;
         try {
-            result = retries ? retryIfBusy(write, Member.ISOLATED.isTrue(controller)) : write.get();
+            result = retries ? retryIfBusy(write, Symbol.ISOLATED.isTrue(controller)) : write.get();
             return result;
         } finally {
             if (result == null || !isStored(result)) {

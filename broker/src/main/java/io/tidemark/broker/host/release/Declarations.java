@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up classes and their members without initializing them. */
+/** Looks up classes and their symbols without initializing them. */
 final class Declarations {
     private Declarations() {}
 
@@ -20,7 +20,7 @@ final class Declarations {
         }
     }
 
-    /** Finds a declared or inherited member, given as {@code field}, {@code method(String, int)} or {@code new(long)}. */
+    /** Finds a declared or inherited symbol, given as {@code field}, {@code method(String, int)} or {@code new(long)}. */
     static @Nullable AccessibleObject find(Class<?> owner, String signature) {
         int open = signature.indexOf('(');
         String name = open < 0 ? signature : signature.substring(0, open);

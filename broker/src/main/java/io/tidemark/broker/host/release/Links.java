@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the members that the plug-in's compiled code uses, and that the running RocketMQ lacks. The JVM would report each only at its first
+ * Finds the symbols that the plug-in's compiled code uses, and that the running RocketMQ lacks. The JVM would report each only at its first
  * use, perhaps in a thread that holds a message. This class reads constant pools itself, because the jar can have no library.
  */
 final class Links {
@@ -48,7 +48,7 @@ final class Links {
         }
     }
 
-    /** Passes each missing member to a consumer, after the path of the class that uses it. */
+    /** Passes each missing symbol to a consumer, after the path of the class that uses it. */
     static void findMissing(BiConsumer<String, String> missing) throws IOException {
         List<String> paths = new ArrayList<>(Collections.singleton("io/tidemark/broker/host/Installation"));
         for (int next = 0; next < paths.size(); next++) {

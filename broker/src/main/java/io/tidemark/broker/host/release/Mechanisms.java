@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Which mechanisms run in this broker. One is off if its release should have a member, and lacks it. Immutable. */
+/** Which mechanisms run in this broker. One is off if its release should have a symbol, and lacks it. Immutable. */
 public final class Mechanisms {
     /** From this release on, RocketMQ has all that the compiled code of its mechanisms uses. */
     private static final String LINKED_SINCE = "5.1.0";
@@ -26,13 +26,13 @@ public final class Mechanisms {
         // DLedger serves only what the next leader has, so it has no survivors.
         on.removeAll(
                 usesDledger ? EnumSet.of(Mechanism.SURVIVORS) : EnumSet.of(Mechanism.DLEDGER, Mechanism.QUEUE_REPAIR));
-        for (Member member : Member.values()) {
-            if (!member.exists() && member.isExpectedIn(version)) {
-                lacks(member.mechanism, member.toString());
+        for (Symbol symbol : Symbol.values()) {
+            if (!symbol.exists() && symbol.isExpectedIn(version)) {
+                lacks(symbol.mechanism, symbol.toString());
             }
         }
         if (version.isAtLeast(LINKED_SINCE)) {
-            Links.findMissing((user, member) -> lacks(Mechanism.ofClass(user), member));
+            Links.findMissing((user, symbol) -> lacks(Mechanism.ofClass(user), symbol));
         }
         // Without one of these, any progress that the broker takes or publishes could skip a message.
         if (!Collections.disjoint(off, EnumSet.of(Mechanism.OFFSETS, Mechanism.DLEDGER, Mechanism.QUEUE_REPAIR))) {
@@ -41,10 +41,10 @@ public final class Mechanisms {
         on.removeAll(off);
     }
 
-    private void lacks(Mechanism mechanism, String member) {
+    private void lacks(Mechanism mechanism, String symbol) {
         if (on.contains(mechanism)) {
             off.add(mechanism);
-            missing.add(member);
+            missing.add(symbol);
         }
     }
 

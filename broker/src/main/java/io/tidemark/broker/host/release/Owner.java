@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A class of RocketMQ that has {@link Member members}, under each name that it has in some release or mode. A subclass follows its base. */
+/** A class of RocketMQ that has {@link Symbol symbols}, under each name that it has in some release or mode. A subclass follows its base. */
 enum Owner {
     BROKER("broker.BrokerController"),
     BROKER_CONFIG("common.BrokerConfig"),

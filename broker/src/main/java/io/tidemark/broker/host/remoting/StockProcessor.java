@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.remoting;
 
 import io.netty.channel.ChannelHandlerContext;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -29,10 +29,10 @@ public final class StockProcessor {
     }
 
     private StockProcessor(RemotingServer server, int code) {
-        Object own = Member.PROCESSOR_OF_CODE.call(server, code);
-        Object pair = own != null ? own : Member.DEFAULT_PROCESSOR.get(server);
-        this.processor = (NettyRequestProcessor) Member.PROCESSOR.get(pair);
-        this.executor = (ExecutorService) Member.EXECUTOR.get(pair);
+        Object own = Symbol.PROCESSOR_OF_CODE.call(server, code);
+        Object pair = own != null ? own : Symbol.DEFAULT_PROCESSOR.get(server);
+        this.processor = (NettyRequestProcessor) Symbol.PROCESSOR.get(pair);
+        this.executor = (ExecutorService) Symbol.EXECUTOR.get(pair);
         this.isFallback = own == null;
         this.server = server;
         this.code = code;
@@ -40,7 +40,7 @@ public final class StockProcessor {
 
     /** Returns the processors of both of the broker's ports. */
     public static List<StockProcessor> of(BrokerController controller, int code) {
-        RemotingServer fastServer = (RemotingServer) Member.SECOND_PORT.get(controller);
+        RemotingServer fastServer = (RemotingServer) Symbol.SECOND_PORT.get(controller);
         return Arrays.asList(
                 new StockProcessor(controller.getRemotingServer(), code), new StockProcessor(fastServer, code));
     }

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.reports;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.io.IOException;
@@ -62,14 +62,14 @@ public final class ClusterBrokers {
 
     private void refresh() {
         try {
-            RemotingClient client = (RemotingClient) Member.NAME_SERVER_CLIENT.get(Member.OUTER_API.get(controller));
+            RemotingClient client = (RemotingClient) Symbol.NAME_SERVER_CLIENT.get(Symbol.OUTER_API.get(controller));
             RemotingCommand response = client.invokeSync(
                     null, RemotingCommand.createRequestCommand(GET_BROKER_CLUSTER_INFO, null), TIMEOUT_MILLIS);
             if (!Exchange.succeeded(response)) {
                 throw new IOException("the name server responded with " + response);
             }
-            Object info = RemotingSerializable.decode(response.getBody(), Member.CLUSTERS.owner());
-            Collection<?> names = (Collection<?>) ((Map<?, ?>) Member.CLUSTERS.get(info))
+            Object info = RemotingSerializable.decode(response.getBody(), Symbol.CLUSTERS.owner());
+            Collection<?> names = (Collection<?>) ((Map<?, ?>) Symbol.CLUSTERS.get(info))
                     .get(controller.getBrokerConfig().getBrokerClusterName());
             others = (names == null ? Stream.empty() : names.stream())
                     .filter(name -> !name.equals(controller.getBrokerConfig().getBrokerName()))

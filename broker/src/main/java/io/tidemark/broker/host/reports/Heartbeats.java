@@ -2,7 +2,7 @@ package io.tidemark.broker.host.reports;
 
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.lag.Subscriber;
 import io.tidemark.broker.lag.Subscriber.Style;
 import io.tidemark.broker.sync.port.PluginLog;
@@ -56,9 +56,9 @@ public final class Heartbeats {
     /** Records a heartbeat that the broker has accepted. A failure costs only a diagnosis, so it must not stop the plug-in. */
     public void record(Channel connection, RemotingCommand request) {
         try {
-            Object heartbeat = RemotingSerializable.decode(request.getBody(), Member.CONSUMERS.owner());
+            Object heartbeat = RemotingSerializable.decode(request.getBody(), Symbol.CONSUMERS.owner());
             // With useHeartbeatV2, a client leaves out subscriptions that have not changed.
-            if (!Member.OMITS_SUBSCRIPTIONS.isTrue(heartbeat)) {
+            if (!Symbol.OMITS_SUBSCRIPTIONS.isTrue(heartbeat)) {
                 connection.attr(CONSUMERS).set(consumers(heartbeat, request.getLanguage()));
             }
             groups.addAll(consumersOf(connection).keySet());
@@ -76,29 +76,29 @@ public final class Heartbeats {
 
     private static Map<String, Subscriber> consumers(Object heartbeat, LanguageCode language) {
         Map<String, Subscriber> consumers = new HashMap<>();
-        String clientId = text(heartbeat, Member.CLIENT_ID);
-        for (Object consumer : elements(heartbeat, Member.CONSUMERS)) {
-            String model = text(consumer, Member.CONSUMER_MODEL);
+        String clientId = text(heartbeat, Symbol.CLIENT_ID);
+        for (Object consumer : elements(heartbeat, Symbol.CONSUMERS)) {
+            String model = text(consumer, Symbol.CONSUMER_MODEL);
             if (model.equals("CLUSTERING") || model.equals("BROADCASTING")) {
                 Map<String, String> filters = new HashMap<>();
-                elements(consumer, Member.SUBSCRIPTIONS)
+                elements(consumer, Symbol.SUBSCRIPTIONS)
                         .forEach(each -> filters.put(
-                                text(each, Member.SUBSCRIBED_TOPIC),
-                                filter(text(each, Member.FILTER_TYPE), text(each, Member.FILTER))));
-                String type = text(consumer, Member.CONSUMER_TYPE);
+                                text(each, Symbol.SUBSCRIBED_TOPIC),
+                                filter(text(each, Symbol.FILTER_TYPE), text(each, Symbol.FILTER))));
+                String type = text(consumer, Symbol.CONSUMER_TYPE);
                 Style style = model.equals("BROADCASTING")
                         ? Style.BROADCASTING
                         : type.equals("CONSUME_ACTIVELY") ? Style.PULL : Style.PUSH;
                 // The Java push consumer also commits after an empty pull, in correctTagsOffset.
                 boolean isJavaPush = language == LanguageCode.JAVA && type.equals("CONSUME_PASSIVELY");
                 consumers.put(
-                        text(consumer, Member.CONSUMER_GROUP), new Subscriber(clientId, style, filters, isJavaPush));
+                        text(consumer, Symbol.CONSUMER_GROUP), new Subscriber(clientId, style, filters, isJavaPush));
             }
         }
         return consumers;
     }
 
-    private static String text(Object target, Member getter) {
+    private static String text(Object target, Symbol getter) {
         return Objects.toString(getter.call(target), "");
     }
 
@@ -121,7 +121,7 @@ public final class Heartbeats {
         return tags.isEmpty() ? "*" : tags;
     }
 
-    private static Collection<?> elements(Object target, Member getter) {
+    private static Collection<?> elements(Object target, Symbol getter) {
         Object elements = getter.call(target);
         return elements == null ? Collections.emptySet() : (Collection<?>) elements;
     }

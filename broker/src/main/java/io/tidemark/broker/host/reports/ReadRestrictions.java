@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.reports;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.wire.QueueCause;
 import java.util.Map;
 import org.apache.rocketmq.broker.BrokerController;
@@ -26,13 +26,13 @@ final class ReadRestrictions {
         if (settings == null && isMissing(group)) {
             return QueueCause.GROUP_MISSING;
         }
-        if (settings != null && !Member.GROUP_ENABLED.isTrue(settings)) {
+        if (settings != null && !Symbol.GROUP_ENABLED.isTrue(settings)) {
             return QueueCause.PAUSED;
         }
         TopicConfig config = controller.getTopicConfigManager().selectTopicConfig(topic);
         boolean forbidden = !PermName.isReadable(controller.getBrokerConfig().getBrokerPermission())
                 || (config != null && !PermName.isReadable(config.getPerm()))
-                || Member.FORBIDDEN.isTrue(controller.getSubscriptionGroupManager(), group, topic, READ_INDEX);
+                || Symbol.FORBIDDEN.isTrue(controller.getSubscriptionGroupManager(), group, topic, READ_INDEX);
         return forbidden ? QueueCause.READ_FORBIDDEN : null;
     }
 

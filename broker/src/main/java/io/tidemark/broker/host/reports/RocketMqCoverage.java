@@ -3,12 +3,12 @@ package io.tidemark.broker.host.reports;
 import io.netty.channel.Channel;
 import io.tidemark.broker.host.dledger.DledgerQueues;
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.Member;
 import io.tidemark.broker.host.release.RocketMqVersion;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.lag.Subscriber;
-import io.tidemark.broker.member.CommitPace;
-import io.tidemark.broker.member.Coverage;
-import io.tidemark.broker.member.Gap;
+import io.tidemark.broker.replica.CommitPace;
+import io.tidemark.broker.replica.Coverage;
+import io.tidemark.broker.replica.Gap;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.table.RowNames;
@@ -103,10 +103,10 @@ public final class RocketMqCoverage implements Coverage {
         } else {
             paces.clear();
         }
-        if (Member.ROCKSDB_TIMERS.isTrue(controller.getMessageStoreConfig())) {
+        if (Symbol.ROCKSDB_TIMERS.isTrue(controller.getMessageStoreConfig())) {
             found.add(Gap.ROCKSDB_TIMERS.found());
         }
-        if (Member.ROCKSDB_TRANSACTIONS.isTrue(controller.getMessageStoreConfig())) {
+        if (Symbol.ROCKSDB_TRANSACTIONS.isTrue(controller.getMessageStoreConfig())) {
             found.add(Gap.ROCKSDB_TRANSACTIONS.found());
         }
         if (broker.hasLocalPopRecords()) {
@@ -118,9 +118,9 @@ public final class RocketMqCoverage implements Coverage {
         if (isInProxy) {
             found.add(Gap.LOCAL_PROXY.found());
         }
-        if (Member.CONTROLLER_MODE.isTrue(controller.getBrokerConfig())
+        if (Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig())
                 && controller.getBrokerConfig().isSlaveReadEnable()
-                && !Member.ALL_REPLICAS_ACKNOWLEDGE.isTrue(controller.getMessageStoreConfig())) {
+                && !Symbol.ALL_REPLICAS_ACKNOWLEDGE.isTrue(controller.getMessageStoreConfig())) {
             found.add(Gap.SLAVE_READS.found());
         }
         int levelsCovered = version.restartsQueues() ? 0 : DELAY_LEVELS_MAX; // both end with 4.9.3
@@ -142,7 +142,7 @@ public final class RocketMqCoverage implements Coverage {
         paces.keySet().retainAll(topics.keySet());
         Set<String> late = new HashSet<>();
         long uncommitted = 0;
-        boolean isKnown = Member.PULL_OFFSET.exists();
+        boolean isKnown = Symbol.PULL_OFFSET.exists();
         for (String group : topics.keySet()) {
             CommitPace pace = paces.computeIfAbsent(group, absent -> new CommitPace(this::fetched));
             pace.follow(rows.getOrDefault(group, Collections.emptySet()));
@@ -160,9 +160,9 @@ public final class RocketMqCoverage implements Coverage {
     /** RocketMQ 4.9 does not record pulls, so the queue's end stands in for them. */
     private long fetched(String row, int queueId) {
         String topic = RowNames.topic(row);
-        if (Member.PULL_OFFSET.exists()) {
+        if (Symbol.PULL_OFFSET.exists()) {
             return (Long)
-                    Member.PULL_OFFSET.get(controller.getConsumerOffsetManager(), RowNames.group(row), topic, queueId);
+                    Symbol.PULL_OFFSET.get(controller.getConsumerOffsetManager(), RowNames.group(row), topic, queueId);
         }
         // The store would create the queue of a deleted topic again.
         return hasAny(Collections.singleton(topic)) ? log.queueEnd(topic, queueId) : 0;
@@ -178,11 +178,11 @@ public final class RocketMqCoverage implements Coverage {
     }
 
     private void addLightQueues(List<Uncovered> found) {
-        if (!Member.LIGHT_QUEUES.isTrue(controller.getMessageStoreConfig())) {
+        if (!Symbol.LIGHT_QUEUES.isTrue(controller.getMessageStoreConfig())) {
             return;
         }
         Object manager = controller.getConsumerOffsetManager();
-        Map<?, ?> separate = Member.LIGHT_OFFSETS.isOf(manager) ? (Map<?, ?>) Member.LIGHT_OFFSETS.call(manager) : null;
+        Map<?, ?> separate = Symbol.LIGHT_OFFSETS.isOf(manager) ? (Map<?, ?>) Symbol.LIGHT_OFFSETS.call(manager) : null;
         Set<String> groups = Stream.concat(
                         broker.offsets().rows().keySet().stream().filter(row -> row.startsWith(LIGHT_PREFIX)),
                         separate == null
@@ -192,7 +192,7 @@ public final class RocketMqCoverage implements Coverage {
                 .map(RowNames::group)
                 .collect(Collectors.toSet());
         // This manager keeps those offsets only in RocksDB.
-        boolean areHidden = Objects.equals(Member.CONFIG_STORE.call(controller.getBrokerConfig()), "v2");
+        boolean areHidden = Objects.equals(Symbol.CONFIG_STORE.call(controller.getBrokerConfig()), "v2");
         if (!groups.isEmpty() || areHidden) {
             found.add(Gap.LIGHT_QUEUES.foundIn(groups, Forecast.NO_FIGURE));
         }

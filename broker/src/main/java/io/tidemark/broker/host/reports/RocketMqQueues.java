@@ -3,7 +3,7 @@ package io.tidemark.broker.host.reports;
 import io.netty.channel.Channel;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.offsets.PullOffsets;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.lag.Filter;
 import io.tidemark.broker.lag.Queues;
 import io.tidemark.broker.lag.Subscriber;
@@ -68,7 +68,7 @@ public final class RocketMqQueues implements Queues {
     /** Consumers read such a topic from a log of its own, which does not expire. */
     private boolean isCompacted(String topic) {
         Map<?, ?> attributes = (Map<?, ?>)
-                Member.TOPIC_ATTRIBUTES.call(controller.getTopicConfigManager().selectTopicConfig(topic));
+                Symbol.TOPIC_ATTRIBUTES.call(controller.getTopicConfigManager().selectTopicConfig(topic));
         return attributes != null && "COMPACTION".equals(attributes.get("cleanup.policy"));
     }
 
@@ -103,14 +103,14 @@ public final class RocketMqQueues implements Queues {
             // Only a tiered store has this message.
             return from;
         }
-        Object queue = Member.FIND_QUEUE.get(store, topic, queueId);
+        Object queue = Symbol.FIND_QUEUE.get(store, topic, queueId);
         // An address in the extension file stands for a tag that is not known here.
         LongPredicate matches = code -> ConsumeQueueExt.isExtAddr(code) || tagCodes.contains((int) code);
         long offset = from;
         long before;
         do {
             before = offset;
-            offset = Member.QUEUE_STORE.exists()
+            offset = Symbol.QUEUE_STORE.exists()
                     ? Entries5.skip(queue, offset, to, matches)
                     : skip4(queue, offset, to, matches);
         } while (offset > before && offset < to);
@@ -161,14 +161,14 @@ public final class RocketMqQueues implements Queues {
 
     @Override
     public @Nullable Filter filter(String topic, String group) {
-        Object subscription = Member.FIND_SUBSCRIPTION.call(controller.getConsumerManager(), group, topic);
+        Object subscription = Symbol.FIND_SUBSCRIPTION.call(controller.getConsumerManager(), group, topic);
         if (subscription == null) {
             return null;
         }
-        if (SqlFilter.TYPE.equals(Member.FILTER_TYPE.call(subscription))) {
-            return SqlFilter.of(store, topic, group, String.valueOf(Member.FILTER.call(subscription)));
+        if (SqlFilter.TYPE.equals(Symbol.FILTER_TYPE.call(subscription))) {
+            return SqlFilter.of(store, topic, group, String.valueOf(Symbol.FILTER.call(subscription)));
         }
-        Set<?> codes = (Set<?>) Member.TAG_CODES.call(subscription);
+        Set<?> codes = (Set<?>) Symbol.TAG_CODES.call(subscription);
         if (codes == null || codes.isEmpty()) {
             return Filter.ALL;
         }
@@ -196,16 +196,16 @@ public final class RocketMqQueues implements Queues {
 
     @Override
     public @Nullable QueueClient lockHolder(String topic, String group, int queueId) {
-        Map<?, ?> table = (Map<?, ?>) Member.LOCKS.call(controller.getRebalanceLockManager());
+        Map<?, ?> table = (Map<?, ?>) Symbol.LOCKS.call(controller.getRebalanceLockManager());
         Map<?, ?> ofGroup = table == null ? null : (Map<?, ?>) table.get(group);
         Object lock = ofGroup == null
                 ? null
                 : ofGroup.get(
                         new MessageQueue(topic, controller.getBrokerConfig().getBrokerName(), queueId));
-        if (lock == null || Member.LOCK_EXPIRED.isTrue(lock)) {
+        if (lock == null || Symbol.LOCK_EXPIRED.isTrue(lock)) {
             return null;
         }
-        String id = Objects.toString(Member.LOCK_HOLDER.call(lock), "");
+        String id = Objects.toString(Symbol.LOCK_HOLDER.call(lock), "");
         return new QueueClient(
                 id,
                 connections(group).values().stream()

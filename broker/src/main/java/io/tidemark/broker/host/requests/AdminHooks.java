@@ -5,7 +5,7 @@ import static java.util.Collections.emptyMap;
 import static java.util.Collections.singletonMap;
 
 import io.tidemark.broker.host.offsets.PullOffsets;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.lag.SentResets;
 import io.tidemark.broker.sync.Replicator;
@@ -77,7 +77,7 @@ final class AdminHooks {
         if (response != null
                 && Exchange.succeeded(response)
                 && !session.inspectedGroup().isEmpty()) {
-            Object offset = Member.FOUND_OFFSET.call(response.readCustomHeader());
+            Object offset = Symbol.FOUND_OFFSET.call(response.readCustomHeader());
             if (offset != null) {
                 session.lookedUp(exchange.field("topic"), (int) exchange.number("queueId"), (Long) offset);
             }
@@ -134,7 +134,7 @@ final class AdminHooks {
         AdminCommand command =
                 first != null && first.command != null ? first.command : session.single(Kind.RESET, AdminCommits.RESET);
         session.end();
-        boolean serverSide = Member.SERVER_SIDE_RESETS.isTrue(controller.getBrokerConfig());
+        boolean serverSide = Symbol.SERVER_SIDE_RESETS.isTrue(controller.getBrokerConfig());
         replicator.beforeChange(row);
         try (AdminChanges.Request request = replicator.adminChanges().begin(row::equals)) {
             Map<Integer, Long> before = copy(row);
@@ -178,7 +178,7 @@ final class AdminHooks {
     private boolean followsClientSideResets(String group) {
         ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
         return consumers != null
-                && !String.valueOf(Member.GROUP_TYPE.call(consumers)).equals("CONSUME_ACTIVELY");
+                && !String.valueOf(Symbol.GROUP_TYPE.call(consumers)).equals("CONSUME_ACTIVELY");
     }
 
     /** A clone without a topic covers all topics of its source. */

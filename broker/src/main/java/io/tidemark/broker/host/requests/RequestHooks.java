@@ -1,7 +1,7 @@
 package io.tidemark.broker.host.requests;
 
 import io.tidemark.broker.host.offsets.PullOffsets;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.host.reports.Heartbeats;
@@ -164,8 +164,8 @@ public final class RequestHooks {
     @SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger
     private boolean followsElectedMaster() {
         return controller.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
-                && !Member.SLAVE_MAY_ACT.isTrue(controller.getBrokerConfig())
-                && (Member.CONTROLLER_MODE.isTrue(controller.getBrokerConfig())
+                && !Symbol.SLAVE_MAY_ACT.isTrue(controller.getBrokerConfig())
+                && (Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig())
                         || controller.getMessageStoreConfig().isEnableDLegerCommitLog());
     }
 

@@ -1,8 +1,8 @@
 package io.tidemark.broker.host.requests;
 
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.release.Member;
-import io.tidemark.broker.host.replicas.HaReplication;
+import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.host.replication.HaReplication;
 import io.tidemark.broker.lag.Queues;
 import io.tidemark.broker.survivor.HostBroker;
 import io.tidemark.broker.survivor.Position;
@@ -30,12 +30,12 @@ public final class RocketMqSurvivorHost implements HostBroker {
     public RocketMqSurvivorHost(
             BrokerController controller, RocketMqLog log, Queues queues, BooleanSupplier followsEndedPolls) {
         this.followsEndedPolls = followsEndedPolls;
-        this.longPolls = (Map<?, ?>) Member.LONG_POLLS.get(controller.getPullRequestHoldService());
+        this.longPolls = (Map<?, ?>) Symbol.LONG_POLLS.get(controller.getPullRequestHoldService());
         this.controller = controller;
         this.log = log;
         this.queues = queues;
-        this.controllerMode = Member.CONTROLLER_MODE.isTrue(controller.getBrokerConfig());
-        Object service = Member.HA_SERVICE.call(log.store());
+        this.controllerMode = Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig());
+        Object service = Symbol.HA_SERVICE.call(log.store());
         this.slaves = service == null ? null : new HaReplication(service);
     }
 
@@ -119,7 +119,7 @@ public final class RocketMqSurvivorHost implements HostBroker {
     public boolean isBroadcasting(String group) {
         ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
         return consumers != null
-                && String.valueOf(Member.GROUP_MODEL.call(consumers)).equals("BROADCASTING");
+                && String.valueOf(Symbol.GROUP_MODEL.call(consumers)).equals("BROADCASTING");
     }
 
     @Override

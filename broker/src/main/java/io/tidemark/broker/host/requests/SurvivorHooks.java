@@ -3,7 +3,7 @@ package io.tidemark.broker.host.requests;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.survivor.Connection;
@@ -203,7 +203,7 @@ public final class SurvivorHooks {
     private @Nullable RemotingCommand lookUp(Exchange exchange) throws Exception {
         RemotingCommand response = exchange.process();
         Object header = response != null && Exchange.succeeded(response) ? response.readCustomHeader() : null;
-        Object offset = Member.FOUND_OFFSET.call(header);
+        Object offset = Symbol.FOUND_OFFSET.call(header);
         String topic = exchange.field("topic");
         int queueId = (int) exchange.number("queueId");
         if (offset != null && exchange.request.getCode() == GET_MIN_OFFSET) {

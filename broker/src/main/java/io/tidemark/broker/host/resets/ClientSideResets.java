@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.RowNames;
@@ -83,7 +83,7 @@ final class ClientSideResets implements ConsumerResets {
     public void redirect(String row, Map<Integer, Long> offsets) {
         offsets.forEach((queueId, offset) -> pending.put(ConsumerResets.key(row, queueId), next(row, queueId, offset)));
         // POP uses the broker's table of resets even if pulls do not.
-        offsets.forEach((queueId, offset) -> Member.ASSIGN_RESET.call(
+        offsets.forEach((queueId, offset) -> Symbol.ASSIGN_RESET.call(
                 controller.getConsumerOffsetManager(), RowNames.topic(row), RowNames.group(row), queueId, offset));
         notifyConsumers(row);
     }
@@ -139,7 +139,7 @@ final class ClientSideResets implements ConsumerResets {
     @Override
     public void cancel(String row, int queueId) {
         pending.remove(ConsumerResets.key(row, queueId));
-        Member.ERASE_RESET.call(
+        Symbol.ERASE_RESET.call(
                 controller.getConsumerOffsetManager(), RowNames.topic(row), RowNames.group(row), queueId);
     }
 

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.resets;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.Collections;
@@ -24,7 +24,7 @@ public final class ConfiguredResets implements ConsumerResets {
     public ConfiguredResets(BrokerController controller, PluginLog logger) {
         this.config = controller.getBrokerConfig();
         this.clientSide = new ClientSideResets(controller, logger);
-        this.serverSide = Member.SERVER_SIDE_RESETS.exists() ? new ServerSideResets(controller) : clientSide;
+        this.serverSide = Symbol.SERVER_SIDE_RESETS.exists() ? new ServerSideResets(controller) : clientSide;
     }
 
     /** Sets the listener that receives the arguments of each {@link #redirect}. */
@@ -33,7 +33,7 @@ public final class ConfiguredResets implements ConsumerResets {
     }
 
     public boolean usesServerSide() {
-        return Member.SERVER_SIDE_RESETS.isTrue(config);
+        return Symbol.SERVER_SIDE_RESETS.isTrue(config);
     }
 
     @Override

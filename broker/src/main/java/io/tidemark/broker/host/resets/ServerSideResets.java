@@ -1,6 +1,6 @@
 package io.tidemark.broker.host.resets;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +26,8 @@ final class ServerSideResets implements ConsumerResets {
     public void redirect(String row, Map<Integer, Long> offsets) {
         String topic = RowNames.topic(row);
         String group = RowNames.group(row);
-        if (Member.LOCAL_POP_RECORDS.isTrue(controller.getBrokerConfig())) {
-            Member.CLEAR_PULL_OFFSETS.call(manager, group, topic);
+        if (Symbol.LOCAL_POP_RECORDS.isTrue(controller.getBrokerConfig())) {
+            Symbol.CLEAR_PULL_OFFSETS.call(manager, group, topic);
         }
 
         offsets.forEach((queueId, offset) -> {
@@ -36,7 +36,7 @@ final class ServerSideResets implements ConsumerResets {
             controller.getPopInflightMessageCounter().clearInFlightMessageNum(topic, group, queueId);
             // A long poll on an idle queue would otherwise notice the reset only when it times out.
             controller.getPullRequestHoldService().notifyMessageArriving(topic, queueId, Long.MAX_VALUE);
-            Member.WAKE_POP.call(controller.getPopMessageProcessor(), topic, group, queueId);
+            Symbol.WAKE_POP.call(controller.getPopMessageProcessor(), topic, group, queueId);
         });
     }
 

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each test begins with 300 orders, which nearly fill three log files. */
 class DledgerQueuesTest {
-    private final DledgerMember first;
-    private DledgerMember member;
+    private final DledgerReplica first;
+    private DledgerReplica replica;
     private final List<String> orders;
 
     DledgerQueuesTest(@TempDir Path directory) throws Exception {
-        first = new DledgerMember(directory);
-        member = first;
-        orders = member.send("orders", 0, 300);
+        first = new DledgerReplica(directory);
+        replica = first;
+        orders = replica.send("orders", 0, 300);
     }
 
     @AfterEach
@@ -31,147 +31,147 @@ class DledgerQueuesTest {
 
     @Test
     void theRepairIndexesWhatTheRecoveryHasCut() throws Exception {
-        List<String> young = member.send("young", 0, 3);
-        List<String> late = member.send("late", 50, 3);
-        member = member.crash();
-        int cut = 306 - member.bodies("orders").size();
+        List<String> young = replica.send("young", 0, 3);
+        List<String> late = replica.send("late", 50, 3);
+        replica = replica.crash();
+        int cut = 306 - replica.bodies("orders").size();
         assertThat(cut).isGreaterThan(6);
-        assertThat(member.check.checkStore()).isEqualTo(cut);
+        assertThat(replica.check.checkStore()).isEqualTo(cut);
 
-        assertThat(member.repair()).isEqualTo(cut);
+        assertThat(replica.repair()).isEqualTo(cut);
 
-        assertThat(member.bodies("orders")).isEqualTo(orders);
-        assertThat(member.bodies("young")).isEqualTo(young);
-        assertThat(member.bodies("late")).isEqualTo(late);
-        assertThat(member.restart().check.checkStore()).isZero();
+        assertThat(replica.bodies("orders")).isEqualTo(orders);
+        assertThat(replica.bodies("young")).isEqualTo(young);
+        assertThat(replica.bodies("late")).isEqualTo(late);
+        assertThat(replica.restart().check.checkStore()).isZero();
     }
 
     @Test
     void theNextStartFinishesAnInterruptedRepair() throws Exception {
-        List<String> young = member.send("young", 0, 3);
-        member = member.crash();
-        member.store.addDispatcher(message -> {
+        List<String> young = replica.send("young", 0, 3);
+        replica = replica.crash();
+        replica.store.addDispatcher(message -> {
             if (message.getConsumeQueueOffset() == 295) {
                 throw new IllegalStateException("killed");
             }
         });
-        assertThatIllegalStateException().isThrownBy(member::repair);
+        assertThatIllegalStateException().isThrownBy(replica::repair);
 
-        member = member.crashBeforeCheckpoint();
-        member.repair();
+        replica = replica.crashBeforeCheckpoint();
+        replica.repair();
 
-        assertThat(member.bodies("orders")).isEqualTo(orders);
-        assertThat(member.bodies("young")).isEqualTo(young);
+        assertThat(replica.bodies("orders")).isEqualTo(orders);
+        assertThat(replica.bodies("young")).isEqualTo(young);
     }
 
     @Test
     void anUncommittedTailLeavesTheQueuesForGood() throws Exception {
-        List<String> young = member.send("young", 0, 3);
-        member.append("young", 3, "uncommitted");
-        member = member.crashBeforeCheckpoint();
-        assertThat(member.bodies("young")).contains("uncommitted");
+        List<String> young = replica.send("young", 0, 3);
+        replica.append("young", 3, "uncommitted");
+        replica = replica.crashBeforeCheckpoint();
+        assertThat(replica.bodies("young")).contains("uncommitted");
 
-        assertThat(member.repair()).isZero();
+        assertThat(replica.repair()).isZero();
 
-        assertThat(member.bodies("young")).isEqualTo(young);
-        assertThat(member.restart().bodies("young")).isEqualTo(young);
+        assertThat(replica.bodies("young")).isEqualTo(young);
+        assertThat(replica.restart().bodies("young")).isEqualTo(young);
     }
 
     @Test
     void aCleanStartChangesAndReportsNothing() throws Exception {
-        member.send("again", 0, 5);
-        member.store.deleteTopics(Set.of("again"));
-        member.send("again", 0, 2);
-        member.send("gone", 0, 5);
-        member.store.deleteTopics(Set.of("gone"));
-        member = member.restart();
+        replica.send("again", 0, 5);
+        replica.store.deleteTopics(Set.of("again"));
+        replica.send("again", 0, 2);
+        replica.send("gone", 0, 5);
+        replica.store.deleteTopics(Set.of("gone"));
+        replica = replica.restart();
 
-        assertThat(member.repair()).isZero();
-        assertThat(member.check.checkStore()).isZero();
-        assertThat(member.check.damagedTopics()).isEmpty();
-        assertThat(member.bodies("gone")).isEmpty();
+        assertThat(replica.repair()).isZero();
+        assertThat(replica.check.checkStore()).isZero();
+        assertThat(replica.check.damagedTopics()).isEmpty();
+        assertThat(replica.bodies("gone")).isEmpty();
     }
 
     @Test
     void aDeletedTopicStaysDeleted() throws Exception {
-        member.send("gone", 0, 80);
-        member.store.deleteTopics(Set.of("gone"));
-        member.log.recordDeletion(Set.of("gone"), member.store.getConfirmOffset());
-        member = member.crash();
-        assertThat(member.bodies("gone")).isNotEmpty();
+        replica.send("gone", 0, 80);
+        replica.store.deleteTopics(Set.of("gone"));
+        replica.log.recordDeletion(Set.of("gone"), replica.store.getConfirmOffset());
+        replica = replica.crash();
+        assertThat(replica.bodies("gone")).isNotEmpty();
 
-        assertThat(member.repair()).isZero();
+        assertThat(replica.repair()).isZero();
 
-        assertThat(member.bodies("gone")).isEmpty();
-        assertThat(member.check.checkStore()).isZero();
+        assertThat(replica.bodies("gone")).isEmpty();
+        assertThat(replica.check.checkStore()).isZero();
     }
 
     @Test
     void aDeletionInAnotherLogIsIgnored() throws Exception {
-        member.send("gone", 0, 80);
-        member.store.deleteTopics(Set.of("gone"));
-        member.log.recordDeletion(Set.of("gone"), member.store.getConfirmOffset());
-        Path deletions = member.log.file("tidemark.deleted").toPath();
+        replica.send("gone", 0, 80);
+        replica.store.deleteTopics(Set.of("gone"));
+        replica.log.recordDeletion(Set.of("gone"), replica.store.getConfirmOffset());
+        Path deletions = replica.log.file("tidemark.deleted").toPath();
         Files.writeString(
                 deletions,
-                "orders " + member.store.getConfirmOffset() + " 1\norders 99999999 1\norders 0 1\norders\n"
+                "orders " + replica.store.getConfirmOffset() + " 1\norders 99999999 1\norders 0 1\norders\n"
                         + Files.readString(deletions));
-        member = member.crash();
-        assertThat(member.bodies("gone")).isNotEmpty();
-        member.repair();
-        assertThat(member.bodies("orders")).isEqualTo(orders);
-        assertThat(member.bodies("gone")).as("the file's last line counts").isEmpty();
+        replica = replica.crash();
+        assertThat(replica.bodies("gone")).isNotEmpty();
+        replica.repair();
+        assertThat(replica.bodies("orders")).isEqualTo(orders);
+        assertThat(replica.bodies("gone")).as("the file's last line counts").isEmpty();
     }
 
     @Test
     void aTopicThatWasCreatedAgainHasOnlyItsNewMessages() throws Exception {
-        member.send("again", 0, 5);
-        member.store.deleteTopics(Set.of("again"));
-        List<String> again = member.send("again", 0, 2);
-        member = member.crash();
-        member.repair();
-        assertThat(member.bodies("again")).isEqualTo(again);
+        replica.send("again", 0, 5);
+        replica.store.deleteTopics(Set.of("again"));
+        List<String> again = replica.send("again", 0, 2);
+        replica = replica.crash();
+        replica.repair();
+        assertThat(replica.bodies("again")).isEqualTo(again);
     }
 
     @Test
     void deletedQueuesAreBuiltFromTheFilesThatHaveNotExpired() throws Exception {
-        UtilAll.deleteFile(member.log.file("consumequeue"));
-        Files.delete(member.log.file("dledger-n0/data/" + "0".repeat(20)).toPath());
-        member = member.restart();
-        int remaining = (int) member.check.checkStore();
-        assertThat(member.repair()).isZero();
-        member.store.getMessageStoreConfig().setRecheckReputOffsetFromCq(true);
-        assertThat(member.check.checkStore()).isZero();
+        UtilAll.deleteFile(replica.log.file("consumequeue"));
+        Files.delete(replica.log.file("dledger-n0/data/" + "0".repeat(20)).toPath());
+        replica = replica.restart();
+        int remaining = (int) replica.check.checkStore();
+        assertThat(replica.repair()).isZero();
+        replica.store.getMessageStoreConfig().setRecheckReputOffsetFromCq(true);
+        assertThat(replica.check.checkStore()).isZero();
 
-        assertThat(member.repair()).isEqualTo(remaining).isBetween(150L, 250L);
-        assertThat(member.bodies("orders")).isEqualTo(orders.subList(300 - remaining, 300));
+        assertThat(replica.repair()).isEqualTo(remaining).isBetween(150L, 250L);
+        assertThat(replica.bodies("orders")).isEqualTo(orders.subList(300 - remaining, 300));
     }
 
     @Test
     void damageIsFoundBehindAnIntactLastEntry() throws Exception {
-        member = member.crash();
-        member.send("orders", 300, 2);
-        member = member.restart();
-        assertThat(member.bodies("orders")).hasSize(300).endsWith("m299");
+        replica = replica.crash();
+        replica.send("orders", 300, 2);
+        replica = replica.restart();
+        assertThat(replica.bodies("orders")).hasSize(300).endsWith("m299");
 
-        member.check.checkStore();
+        replica.check.checkStore();
 
-        assertThat(member.check.damagedTopics()).containsExactly("orders");
+        assertThat(replica.check.damagedTopics()).containsExactly("orders");
     }
 
     @Test
     void damageIsFoundAfterTheMemberHasLed() throws Exception {
-        member = member.crash();
-        int end = member.bodies("orders").size();
-        member.send("orders", end, 100);
-        assertThat(member.restart().check.checkStore()).isEqualTo(300 - end);
+        replica = replica.crash();
+        int end = replica.bodies("orders").size();
+        replica.send("orders", end, 100);
+        assertThat(replica.restart().check.checkStore()).isEqualTo(300 - end);
     }
 
     @Test
     void aHealthyFollowerOfADamagedLeaderNeedsNoRepair() throws Exception {
-        member.store.addDispatcher(member.check::check);
-        member.send("orders", 280, 30);
-        assertThat(member.check.topicsWithReusedOffsets()).containsExactly("orders");
-        assertThat(member.check.damagedTopics()).isEmpty();
+        replica.store.addDispatcher(replica.check::check);
+        replica.send("orders", 280, 30);
+        assertThat(replica.check.topicsWithReusedOffsets()).containsExactly("orders");
+        assertThat(replica.check.damagedTopics()).isEmpty();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The scenarios "releases" and "renamed-members" do the same on real brokers. */
+/** The scenarios "releases" and "renamed-symbols" do the same on real brokers. */
 class MechanismsTest {
     @Test
     void theReleaseThatThePluginIsCompiledAgainstLacksNothing() throws IOException {

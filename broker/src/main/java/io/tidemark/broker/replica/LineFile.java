@@ -1,4 +1,4 @@
-package io.tidemark.broker.member;
+package io.tidemark.broker.replica;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.tidemark.broker.member;
+package io.tidemark.broker.replica;
 
 import java.util.HashMap;
 import java.util.Map;

@@ -36,7 +36,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ReplicaTest {
+class LocalMemberTest {
 
     @TempDir
     private Path directory;
@@ -62,7 +62,7 @@ class ReplicaTest {
         Members members = new Members(settings);
         OffsetTable table = new OffsetTable();
         Leadership leadership = new Leadership();
-        Replica replica = new Replica("tidemark-c0ffee", members, leadership);
+        LocalMember localMember = new LocalMember("tidemark-c0ffee", members, leadership);
         RaftRpc unstarted = new RaftRpc(members.self().getEndpoint());
         NodeOptions options = RaftOptionsFactory.nodeOptions(settings, unstarted);
         options.setServiceFactory(new NoLog());
@@ -72,8 +72,8 @@ class ReplicaTest {
         options.setFsm(
                 new OffsetStateMachine(table, leadership, new NoSnapshots(), EntryEffects.none(table), faults::add));
 
-        assertThat(replica.start(options)).isFalse();
-        CompletableFuture<Void> closed = CompletableFuture.runAsync(replica::close);
+        assertThat(localMember.start(options)).isFalse();
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(localMember::close);
         closed.orTimeout(20, TimeUnit.SECONDS).join();
         assertThat(closed).isCompleted();
     }
@@ -85,12 +85,12 @@ class ReplicaTest {
         Leadership leadership = new Leadership();
         AtomicBoolean initReturned = new AtomicBoolean();
         try (RaftRpc unstarted = new RaftRpc(members.self().getEndpoint());
-                Replica replica = new Replica("tidemark-paused", members, leadership)) {
+                LocalMember localMember = new LocalMember("tidemark-paused", members, leadership)) {
             NodeOptions options = RaftOptionsFactory.nodeOptions(settings(), unstarted);
             options.setServiceFactory(new DefaultJRaftServiceFactory() {
                 @Override
                 public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions raftOptions) {
-                    pauseFirstElection(replica.node(), initReturned);
+                    pauseFirstElection(localMember.node(), initReturned);
                     return super.createRaftMetaStorage(uri, raftOptions);
                 }
             });
@@ -100,12 +100,12 @@ class ReplicaTest {
             options.setFsm(new OffsetStateMachine(
                     table, leadership, new NoSnapshots(), EntryEffects.none(table), fault -> {}));
 
-            boolean started = replica.start(options);
+            boolean started = localMember.start(options);
             initReturned.set(true);
 
             assertThat(started).isTrue();
             await().atMost(Duration.ofMinutes(1)).until(() -> leadership.view().isLeader());
-            assertThat(replica.node().getRaftOptions().isStepDownWhenVoteTimedout())
+            assertThat(localMember.node().getRaftOptions().isStepDownWhenVoteTimedout())
                     .isTrue();
         }
     }

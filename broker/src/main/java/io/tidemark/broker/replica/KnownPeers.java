@@ -1,6 +1,6 @@
-package io.tidemark.broker.member;
+package io.tidemark.broker.replica;
 
-import io.tidemark.broker.wire.MemberReport;
+import io.tidemark.broker.wire.ReplicaReport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members with which this one replicates or has replicated. Nodes forget a vanished slave when they restart, so the
+ * The replicas with which this one replicates or has replicated. Nodes forget a vanished slave when they restart, so the
  * broker remembers it, across its own restarts too. Times are from a monotonic clock. Not thread-safe.
  *
- * <p>A connection does not say which member it belongs to, and a member can return at any address. So a connection that
+ * <p>A connection does not say which replica it belongs to, and a replica can return at any address. So a connection that
  * appears after another has fallen silent takes that one's place.
  */
 public final class KnownPeers {
@@ -56,7 +56,7 @@ public final class KnownPeers {
     /** Takes the current {@link Replication#peers}, and returns whether a connection has appeared or been lost. */
     boolean update(Map<String, Long> connections, long nowMillis) {
         if (saved == null) {
-            saved = file.read(MemberReport.ELEMENTS_MAX);
+            saved = file.read(ReplicaReport.ELEMENTS_MAX);
             saved.forEach(link -> known.add(new Known(link, nowMillis)));
         }
         int before = known.size();
@@ -108,10 +108,10 @@ public final class KnownPeers {
     }
 
     /** Returns the peers, the connected ones first. */
-    List<MemberReport.Peer> list(long nowMillis) {
+    List<ReplicaReport.Peer> list(long nowMillis) {
         return known.stream()
                 .sorted(Comparator.comparing(peer -> !peer.connected))
-                .map(peer -> new MemberReport.Peer(peer.link, peer.connected, nowMillis - peer.sinceMillis))
+                .map(peer -> new ReplicaReport.Peer(peer.link, peer.connected, nowMillis - peer.sinceMillis))
                 .collect(Collectors.toList());
     }
 

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** This node's member of the Raft group: the JRaft node, with its start and shutdown. Thread-safe once started. */
-public final class Replica implements AutoCloseable {
+public final class LocalMember implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LocalMember.class);
 
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(1);
 
@@ -42,7 +42,7 @@ public final class Replica implements AutoCloseable {
     private boolean started;
 
     /** Creates the JRaft node. Nothing runs before {@link #start}. */
-    public Replica(String groupId, Members members, Leadership leadership) {
+    public LocalMember(String groupId, Members members, Leadership leadership) {
         this.groupId = groupId;
         this.members = members;
         this.leadership = leadership;

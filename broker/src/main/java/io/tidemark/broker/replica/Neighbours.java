@@ -1,4 +1,4 @@
-package io.tidemark.broker.member;
+package io.tidemark.broker.replica;
 
 import java.nio.file.Path;
 import java.util.Collection;
@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other brokers of this member's RocketMQ cluster, among which nodes find those without the plug-in. Nodes forget a
- * retirement when they restart, so the members remember it. Not thread-safe.
+ * The other brokers of this replica's RocketMQ cluster, among which nodes find those without the plug-in. Nodes forget a
+ * retirement when they restart, so the replicas remember it. Not thread-safe.
  */
 public final class Neighbours {
     /** A report names so many characters of brokers. The next one continues with the rest. */

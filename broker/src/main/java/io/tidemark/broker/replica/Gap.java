@@ -1,4 +1,4 @@
-package io.tidemark.broker.member;
+package io.tidemark.broker.replica;
 
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Uncovered;
@@ -62,7 +62,7 @@ public enum Gap {
         this.remedy = remedy;
     }
 
-    /** Returns this gap as an exception of the whole member. */
+    /** Returns this gap as an exception of the whole replica. */
     public Uncovered found() {
         return foundIn(Collections.emptySet(), Forecast.NO_FIGURE);
     }

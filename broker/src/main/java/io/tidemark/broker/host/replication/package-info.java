@@ -1,5 +1,5 @@
 /** Reads the broker's replication connections, and helps a deposed master find its successor. Internal. */
 @NullMarked
-package io.tidemark.broker.host.replicas;
+package io.tidemark.broker.host.replication;
 
 import io.tidemark.broker.NullMarked;

@@ -1,13 +1,13 @@
-package io.tidemark.broker.member;
+package io.tidemark.broker.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.Forecast;
-import io.tidemark.broker.wire.MemberReport.Identity;
-import io.tidemark.broker.wire.MemberSink;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.RepeatCount;
+import io.tidemark.broker.wire.ReplicaReport.Identity;
+import io.tidemark.broker.wire.ReplicaSink;
 import io.tidemark.broker.wire.Retirements;
 import io.tidemark.broker.wire.Uncovered;
 import io.tidemark.core.protocol.verdict.MemberReport;
@@ -26,17 +26,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MemberReporterTest {
+class ReplicaReporterTest {
     private final Map<String, Long> connections = new HashMap<>();
     private final List<MemberReport> sent = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
-    private final MemberReporter reporter;
+    private final ReplicaReporter reporter;
     private final Set<String> groups = new HashSet<>();
     private boolean isRocketMqUnknown;
     private boolean isNodeOld;
     private long retiredMillis = -1;
 
-    private final class Surroundings implements Coverage, Replication, MemberSink, PluginLog {
+    private final class Surroundings implements Coverage, Replication, ReplicaSink, PluginLog {
         @Override
         public void sample(long nowMillis) {
             if (isRocketMqUnknown) {
@@ -61,7 +61,7 @@ class MemberReporterTest {
         }
 
         @Override
-        public Retirements reportMember(io.tidemark.broker.wire.MemberReport report) throws IOException {
+        public Retirements reportMember(io.tidemark.broker.wire.ReplicaReport report) throws IOException {
             if (isNodeOld) {
                 throw new RejectedException("UNSUPPORTED", "code 11052");
             }
@@ -92,7 +92,7 @@ class MemberReporterTest {
     private List<String> retiredBrokers = List.of();
     private final Path retiredFile;
 
-    MemberReporterTest(@TempDir Path store) {
+    ReplicaReporterTest(@TempDir Path store) {
         Surroundings all = new Surroundings();
         Forecast forecast = new Forecast(
                 Forecast.Outcome.UNKNOWN,
@@ -105,7 +105,7 @@ class MemberReporterTest {
                 repeats(Map.of("small", 1L, "large", 9L)),
                 List.of());
         retiredFile = store.resolve("retired");
-        reporter = new MemberReporter(
+        reporter = new ReplicaReporter(
                 () -> "m:1",
                 new Identity(-5, "full", "1", "5"),
                 () -> forecast,
@@ -154,7 +154,7 @@ class MemberReporterTest {
         Set<String> many =
                 IntStream.range(10, 99).mapToObj(i -> i + "g".repeat(23)).collect(Collectors.toSet());
         Set<Gap> ofGroups = Set.of(Gap.LATE_COMMITS, Gap.BROADCASTING, Gap.LIGHT_QUEUES);
-        byte[] body = new io.tidemark.broker.wire.MemberReport(
+        byte[] body = new io.tidemark.broker.wire.ReplicaReport(
                         name,
                         new Identity(-1, "observe", name, name),
                         most,
@@ -171,7 +171,7 @@ class MemberReporterTest {
                                         .collect(Collectors.toMap(group -> group, group -> most / many.size()))),
                                 Collections.nCopies(99, name)),
                         name,
-                        Collections.nCopies(99, new io.tidemark.broker.wire.MemberReport.Peer(name, true, most)),
+                        Collections.nCopies(99, new io.tidemark.broker.wire.ReplicaReport.Peer(name, true, most)),
                         Stream.of(Gap.values())
                                 .map(gap -> ofGroups.contains(gap)
                                         ? gap.foundIn(many, most)

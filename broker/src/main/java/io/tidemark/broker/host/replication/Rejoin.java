@@ -1,6 +1,6 @@
-package io.tidemark.broker.host.replicas;
+package io.tidemark.broker.host.replication;
 
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.Role;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -29,13 +29,13 @@ public final class Rejoin {
 
     /** Returns null without a controller, and in an early release of RocketMQ 5 that cannot register in the background. */
     public static @Nullable Rejoin of(BrokerController controller) {
-        Object replicas = Member.REPLICAS.call(controller);
+        Object replicas = Symbol.REPLICAS.call(controller);
 
-        return !Member.REGISTER.isOf(replicas)
+        return !Symbol.REGISTER.isOf(replicas)
                 ? null
                 : new Rejoin(
                         () -> controller.getSlaveSynchronize().getMasterAddr() != null,
-                        () -> Member.REGISTER.call(replicas));
+                        () -> Symbol.REGISTER.call(replicas));
     }
 
     /** Must be polled. */

@@ -1,7 +1,7 @@
-package io.tidemark.broker.host.replicas;
+package io.tidemark.broker.host.replication;
 
-import io.tidemark.broker.host.release.Member;
-import io.tidemark.broker.member.Replication;
+import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.replica.Replication;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
@@ -35,12 +35,12 @@ public final class HaReplication implements Replication {
             peers.put(name(master.getInetAddress(), master.getPort()), 0L);
         }
         for (Object connection : connections()) {
-            Socket slave = socket(Member.SLAVE_SOCKET.call(connection));
-            long acknowledged = (Long) Member.SLAVE_END.get(connection);
+            Socket slave = socket(Symbol.SLAVE_SOCKET.call(connection));
+            long acknowledged = (Long) Symbol.SLAVE_END.get(connection);
             // A health check of the port never acknowledges an offset.
             if (slave != null && acknowledged >= 0 && acknowledged < IMPLAUSIBLE_OFFSET) {
-                Object reader = Member.SLAVE_READER.get(connection);
-                peers.put(name(slave.getInetAddress(), slave.getPort()), (Long) Member.SLAVE_HEARD.get(reader));
+                Object reader = Symbol.SLAVE_READER.get(connection);
+                peers.put(name(slave.getInetAddress(), slave.getPort()), (Long) Symbol.SLAVE_HEARD.get(reader));
             }
         }
         return peers;
@@ -54,8 +54,8 @@ public final class HaReplication implements Replication {
     public long acknowledgedEnd(long startMax) {
         long end = -1;
         for (Object connection : connections()) {
-            long start = (Long) Member.SLAVE_START.get(connection);
-            long acknowledged = (Long) Member.SLAVE_END.get(connection);
+            long start = (Long) Symbol.SLAVE_START.get(connection);
+            long acknowledged = (Long) Symbol.SLAVE_END.get(connection);
             if (start >= 0 && start <= startMax && acknowledged < IMPLAUSIBLE_OFFSET) {
                 end = Math.max(end, acknowledged);
             }
@@ -66,19 +66,19 @@ public final class HaReplication implements Replication {
     /** Returns the log position at which the newest epoch begins, or null without one. Needs a controller. */
     @Nullable
     public Long epochStart() {
-        List<?> epochs = (List<?>) Member.EPOCHS.get(service);
-        return epochs.isEmpty() ? null : (Long) Member.EPOCH_START.get(epochs.get(epochs.size() - 1));
+        List<?> epochs = (List<?>) Symbol.EPOCHS.get(service);
+        return epochs.isEmpty() ? null : (Long) Symbol.EPOCH_START.get(epochs.get(epochs.size() - 1));
     }
 
     private Object[] connections() {
-        List<?> connections = (List<?>) Member.SLAVES.get(service);
+        List<?> connections = (List<?>) Symbol.SLAVES.get(service);
         synchronized (connections) {
             return connections.toArray();
         }
     }
 
     private @Nullable Socket toMaster() {
-        return socket(Member.MASTER_SOCKET.call(Member.HA_CLIENT.call(service)));
+        return socket(Symbol.MASTER_SOCKET.call(Symbol.HA_CLIENT.call(service)));
     }
 
     private static @Nullable Socket socket(@Nullable Object field) {

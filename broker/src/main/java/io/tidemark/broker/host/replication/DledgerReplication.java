@@ -1,7 +1,7 @@
-package io.tidemark.broker.host.replicas;
+package io.tidemark.broker.host.replication;
 
-import io.tidemark.broker.host.release.Member;
-import io.tidemark.broker.member.Replication;
+import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.replica.Replication;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -17,16 +17,16 @@ public final class DledgerReplication implements Replication {
 
     @Override
     public String link() {
-        return Member.FOLLOWS.isTrue(state) ? (String) Member.OWN_ADDRESS.get(state) : "";
+        return Symbol.FOLLOWS.isTrue(state) ? (String) Symbol.OWN_ADDRESS.get(state) : "";
     }
 
     /** Only a leader knows which members respond. The others list all, so that they miss none once they lead. */
     @Override
     public Map<String, Long> peers() {
-        Object self = Member.OWN_ID.get(state);
-        Map<?, ?> live = Member.LEADS.isTrue(state) ? (Map<?, ?>) Member.LIVE_PEERS.call(state) : null;
+        Object self = Symbol.OWN_ID.get(state);
+        Map<?, ?> live = Symbol.LEADS.isTrue(state) ? (Map<?, ?>) Symbol.LIVE_PEERS.call(state) : null;
         Map<String, Long> peers = new LinkedHashMap<>();
-        ((Map<?, ?>) Member.PEERS.get(state)).forEach((id, address) -> {
+        ((Map<?, ?>) Symbol.PEERS.get(state)).forEach((id, address) -> {
             if (!id.equals(self) && (live == null || !Objects.equals(live.get(id), false))) {
                 peers.put(address.toString(), System.nanoTime());
             }

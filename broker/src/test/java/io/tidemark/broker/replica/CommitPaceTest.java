@@ -1,4 +1,4 @@
-package io.tidemark.broker.member;
+package io.tidemark.broker.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -8,7 +8,7 @@ import io.openmessaging.storage.dledger.entry.DLedgerEntry;
 import io.openmessaging.storage.dledger.store.file.DLedgerMmapFileStore;
 import io.openmessaging.storage.dledger.store.file.MmapFile;
 import io.openmessaging.storage.dledger.store.file.MmapFileList;
-import io.tidemark.broker.host.release.Member;
+import io.tidemark.broker.host.release.Symbol;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +33,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** RocketMQ's real DLedger store, loaded but never started. The test takes the part of its leader and its dispatcher. */
 @SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger
-final class DledgerMember {
+final class DledgerReplica {
     final DefaultMessageStore store;
     final DledgerStore log;
     final QueueCheck check;
@@ -41,9 +41,9 @@ final class DledgerMember {
     private final Path directory;
     private final DLedgerServer server;
     private final DLedgerMmapFileStore ledger;
-    private @Nullable DledgerMember successor;
+    private @Nullable DledgerReplica successor;
 
-    DledgerMember(Path directory) throws Exception {
+    DledgerReplica(Path directory) throws Exception {
         this.directory = directory;
         MessageStoreConfig config = new MessageStoreConfig();
         config.setStorePathRootDir(directory.toString());
@@ -57,20 +57,25 @@ final class DledgerMember {
         config.setdLegerPeers("n0-127.0.0.1:0");
         BrokerConfig broker = new BrokerConfig();
         broker.setAutoDeleteUnusedStats(false);
-        // Otherwise DLedger's server generates an RSA key, which takes seconds.
-        TlsMode tls = TlsSystemConfig.tlsMode;
-        TlsSystemConfig.tlsMode = TlsMode.DISABLED;
-        try {
-            store = new DefaultMessageStore(config, null, null, broker, new ConcurrentHashMap<>());
-        } finally {
-            TlsSystemConfig.tlsMode = tls;
-        }
+        store = storeWithoutTls(config, broker);
         assertThat(store.load()).isTrue();
-        server = (DLedgerServer) Member.DLEDGER_SERVER.get(store.getCommitLog());
+        server = (DLedgerServer) Symbol.DLEDGER_SERVER.get(store.getCommitLog());
         server.getMemberState().changeToLeader(server.getMemberState().currTerm());
         ledger = (DLedgerMmapFileStore) server.getdLedgerStore();
         log = new DledgerStore(store, Assertions::fail);
         check = new QueueCheck(log, topic -> true);
+    }
+
+    /** With TLS, DLedger's server would generate an RSA key, which takes seconds. */
+    private static DefaultMessageStore storeWithoutTls(MessageStoreConfig config, BrokerConfig broker)
+            throws IOException {
+        TlsMode tls = TlsSystemConfig.tlsMode;
+        TlsSystemConfig.tlsMode = TlsMode.DISABLED;
+        try {
+            return new DefaultMessageStore(config, null, null, broker, new ConcurrentHashMap<>());
+        } finally {
+            TlsSystemConfig.tlsMode = tls;
+        }
     }
 
     /** Appends an uncommitted message, and returns the position of its entry. */
@@ -105,24 +110,24 @@ final class DledgerMember {
     }
 
     /** Crashes after a checkpoint of the queues, so the recovery cuts them. */
-    DledgerMember crash() throws Exception {
+    DledgerReplica crash() throws Exception {
         store.getStoreCheckpoint().setLogicsPhysicalOffset(store.getConfirmOffset());
         store.getStoreCheckpoint().flush();
         return crashBeforeCheckpoint();
     }
 
-    DledgerMember crashBeforeCheckpoint() throws Exception {
+    DledgerReplica crashBeforeCheckpoint() throws Exception {
         Files.writeString(directory.resolve("abort"), "");
         return next();
     }
 
-    DledgerMember restart() throws Exception {
+    DledgerReplica restart() throws Exception {
         Files.deleteIfExists(directory.resolve("abort"));
         return next();
     }
 
-    private DledgerMember next() throws Exception {
-        successor = new DledgerMember(directory);
+    private DledgerReplica next() throws Exception {
+        successor = new DledgerReplica(directory);
         return successor;
     }
 

@@ -1,10 +1,10 @@
-package io.tidemark.broker.member;
+package io.tidemark.broker.replica;
 
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.Forecast;
-import io.tidemark.broker.wire.MemberReport;
-import io.tidemark.broker.wire.MemberSink;
 import io.tidemark.broker.wire.RejectedException;
+import io.tidemark.broker.wire.ReplicaReport;
+import io.tidemark.broker.wire.ReplicaSink;
 import io.tidemark.broker.wire.Retirements;
 import io.tidemark.broker.wire.Uncovered;
 import java.io.IOException;
@@ -22,10 +22,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends this member's report every 3 s in every role, sooner when a replication connection changes, and a last one when
- * the broker stops. It has a thread and a connection of its own, so a slow queue report cannot make the member look dead.
+ * Sends this replica's report every 3 s in every role, sooner when a replication connection changes, and a last one when
+ * the broker stops. It has a thread and a connection of its own, so a slow queue report cannot make the replica look dead.
  */
-public final class MemberReporter {
+public final class ReplicaReporter {
     static final long INTERVAL_MILLIS = 3_000;
 
     /** How often the replication connections and the consumers are checked. */
@@ -35,13 +35,13 @@ public final class MemberReporter {
     private static final long GOODBYE_MILLIS = 1_000;
 
     private final Supplier<String> address;
-    private final MemberReport.Identity identity;
+    private final ReplicaReport.Identity identity;
     private final Supplier<Forecast> forecasts;
     private final Coverage coverage;
     private final Replication replication;
     private final KnownPeers peers;
     private final Neighbours neighbours;
-    private final MemberSink sink;
+    private final ReplicaSink sink;
     private final PluginLog logger;
     private final CountDownLatch finished = new CountDownLatch(1);
 
@@ -60,15 +60,15 @@ public final class MemberReporter {
 
     private boolean hasLoggedCoverage;
 
-    public MemberReporter(
+    public ReplicaReporter(
             Supplier<String> address,
-            MemberReport.Identity identity,
+            ReplicaReport.Identity identity,
             Supplier<Forecast> forecasts,
             Coverage coverage,
             Replication replication,
             KnownPeers peers,
             Neighbours neighbours,
-            MemberSink sink,
+            ReplicaSink sink,
             PluginLog logger) {
         this.address = address;
         this.identity = identity;
@@ -133,7 +133,7 @@ public final class MemberReporter {
             if (peers.update(replication.peers(), nowMillis) || nowMillis >= dueMillis) {
                 dueMillis = nowMillis + INTERVAL_MILLIS;
                 Forecast forecast = forecasts.get();
-                Retirements retired = sink.reportMember(new MemberReport(
+                Retirements retired = sink.reportMember(new ReplicaReport(
                         address.get(),
                         identity,
                         ++sequence,
@@ -185,7 +185,7 @@ public final class MemberReporter {
     void sayGoodbye() {
         if (reported != null) {
             try {
-                sink.reportMember(new MemberReport(
+                sink.reportMember(new ReplicaReport(
                         address.get(),
                         identity,
                         ++sequence,

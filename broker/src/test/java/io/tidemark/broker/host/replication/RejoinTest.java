@@ -1,4 +1,4 @@
-package io.tidemark.broker.host.replicas;
+package io.tidemark.broker.host.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each member of RocketMQ that the plug-in reaches by name, because it is not public or differs between releases. A line has the mechanism
+ * Each symbol of RocketMQ that the plug-in reaches by name, because it is not public or differs between releases. A line has the mechanism
  * that needs it, its class, its names, and its first release if that is later than the mechanism's, or with {@code <} the first without it. All are resolved once, when the
  * installation first uses this class. Thread-safe.
  */
 @SuppressWarnings("ImmutableEnumChecker") // only the constructor changes the lists
-public enum Member {
+public enum Symbol {
     // The broker and its settings.
     BROKER_LOGGER(OFFSETS, Owner.BROKER, "LOG|log"),
     LOG_INFO(OFFSETS, Owner.LOGGER, "info(String)"),
@@ -180,16 +180,16 @@ public enum Member {
     final Mechanism mechanism;
     private final String since;
     private final String label;
-    /** The owner's classes, and the member in each. Both are empty if any class lacks it. */
+    /** The owner's classes, and the symbol in each. Both are empty if any class lacks it. */
     private final List<Class<?>> types = new ArrayList<>();
 
     private final List<AccessibleObject> declarations = new ArrayList<>();
 
-    Member(Mechanism mechanism, Owner owner, String names) {
+    Symbol(Mechanism mechanism, Owner owner, String names) {
         this(mechanism, owner, names, mechanism.since);
     }
 
-    Member(Mechanism mechanism, Owner owner, String names, String since) {
+    Symbol(Mechanism mechanism, Owner owner, String names, String since) {
         this.mechanism = mechanism;
         this.since = since;
         this.label = owner + "." + names;
@@ -218,12 +218,12 @@ public enum Member {
         return !types.isEmpty();
     }
 
-    /** Whether an object's class has this member. */
+    /** Whether an object's class has this symbol. */
     public boolean isOf(@Nullable Object target) {
         return indexOf(target) >= 0;
     }
 
-    /** Returns the class that has this member. */
+    /** Returns the class that has this symbol. */
     public Class<?> owner() {
         return types.get(checked(types.size() - 1));
     }
@@ -234,14 +234,14 @@ public enum Member {
         return Objects.requireNonNull(call(target, arguments), label);
     }
 
-    /** Reads the field or calls the method. Does nothing and returns null without a target, or in a release without this member. */
+    /** Reads the field or calls the method. Does nothing and returns null without a target, or in a release without this symbol. */
     public @Nullable Object call(@Nullable Object target, Object... arguments) {
         if (target == null || !exists()) {
             return null;
         }
-        AccessibleObject member = declarations.get(checked(indexOf(target)));
+        AccessibleObject symbol = declarations.get(checked(indexOf(target)));
         try {
-            return member instanceof Field ? ((Field) member).get(target) : ((Method) member).invoke(target, arguments);
+            return symbol instanceof Field ? ((Field) symbol).get(target) : ((Method) symbol).invoke(target, arguments);
         } catch (ReflectiveOperationException e) {
             throw failed(e);
         }

@@ -1,18 +1,18 @@
 package io.tidemark.broker.host;
 
 import io.tidemark.broker.host.release.Mechanisms;
-import io.tidemark.broker.host.release.Member;
-import io.tidemark.broker.host.replicas.NoReplication;
-import io.tidemark.broker.member.Coverage;
-import io.tidemark.broker.member.KnownPeers;
-import io.tidemark.broker.member.MemberReporter;
-import io.tidemark.broker.member.Neighbours;
+import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.host.replication.NoReplication;
+import io.tidemark.broker.replica.Coverage;
+import io.tidemark.broker.replica.KnownPeers;
+import io.tidemark.broker.replica.Neighbours;
+import io.tidemark.broker.replica.ReplicaReporter;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Forecast;
-import io.tidemark.broker.wire.MemberReport;
+import io.tidemark.broker.wire.ReplicaReport;
 import io.tidemark.broker.wire.TidemarkConnection;
 import io.tidemark.broker.wire.Uncovered;
 import java.io.IOException;
@@ -24,13 +24,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.broker.BrokerController;
 
 /** A broker whose RocketMQ lacks something essential. The plug-in changes nothing in it, and only sends reports that say why. */
-final class UnsupportedMember implements Coverage {
-    private UnsupportedMember() {}
+final class UnsupportedReplica implements Coverage {
+    private UnsupportedReplica() {}
 
     static void report(
             BrokerController controller,
             PluginSettings settings,
-            MemberReport.Identity identity,
+            ReplicaReport.Identity identity,
             Mechanisms mechanisms,
             PluginLog logger)
             throws IOException {
@@ -39,18 +39,18 @@ final class UnsupportedMember implements Coverage {
         ClusterGuard guard = new ClusterGuard(
                 settings, name, controller.getBrokerAddr()::equals, store.resolve("tidemark.cluster"), logger::warn);
         guard.start();
-        AtomicBoolean running = (AtomicBoolean) Member.RUNNING.call(controller.getPullRequestHoldService());
-        new MemberReporter(
+        AtomicBoolean running = (AtomicBoolean) Symbol.RUNNING.call(controller.getPullRequestHoldService());
+        new ReplicaReporter(
                         controller::getBrokerAddr,
                         identity,
                         () -> mechanisms.amend(forecast(controller)),
-                        new UnsupportedMember(),
+                        new UnsupportedReplica(),
                         new NoReplication(),
                         new KnownPeers(store.resolve("tidemark.peers"), logger::warn),
                         new Neighbours(Collections::emptyList, store.resolve("tidemark.retired"), logger::warn),
                         new TidemarkConnection(settings, name, guard),
                         logger)
-                .start(() -> running == null || running.get(), () -> Member.SHUT_DOWN.isTrue(controller));
+                .start(() -> running == null || running.get(), () -> Symbol.SHUT_DOWN.isTrue(controller));
     }
 
     /** A slave reports no role, because the nodes would take one without a known connection for disconnected. */

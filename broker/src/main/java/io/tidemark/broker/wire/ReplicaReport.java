@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** One member's report, as described in docs/internals/verdict-protocol.md. Immutable. */
-public final class MemberReport {
+public final class ReplicaReport {
     /** The most peers, and the most groups, in a report. */
     public static final int ELEMENTS_MAX = 16;
 
@@ -64,7 +64,7 @@ public final class MemberReport {
      *
      * @param neighbours other brokers of the RocketMQ cluster, each with whether it is retired
      */
-    public MemberReport(
+    public ReplicaReport(
             String address,
             Identity identity,
             long sequence,

@@ -1,8 +1,8 @@
-package io.tidemark.broker.member;
+package io.tidemark.broker.replica;
 
 import java.util.Map;
 
-/** RocketMQ's replication connections, as this member sees them. */
+/** RocketMQ's replication connections, as this replica sees them. */
 public interface Replication {
     /** Returns a slave's own end of its connection to the master, as host:port; "" if there is none. */
     String link();

@@ -4,9 +4,9 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /** Takes a member's reports. Calls block, and only one thread may make them. */
-public interface MemberSink extends Closeable {
+public interface ReplicaSink extends Closeable {
     /** Sends a report. Writes nothing to Tidemark's log. A node of 0.3.0 or earlier rejects it as {@code UNSUPPORTED}. */
-    Retirements reportMember(MemberReport report) throws IOException;
+    Retirements reportMember(ReplicaReport report) throws IOException;
 
     @Override
     void close();

@@ -1,5 +1,5 @@
 /** Reports this master or slave to Tidemark, for its broker's verdict. Uses no RocketMQ types. Internal. */
 @NullMarked
-package io.tidemark.broker.member;
+package io.tidemark.broker.replica;
 
 import io.tidemark.broker.NullMarked;

@@ -1,6 +1,6 @@
-package io.tidemark.broker.host.replicas;
+package io.tidemark.broker.host.replication;
 
-import io.tidemark.broker.member.Replication;
+import io.tidemark.broker.replica.Replication;
 import java.util.Collections;
 import java.util.Map;
 
