@@ -4,7 +4,6 @@ import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
-import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.FileService;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.StoreSettings.BindAddress;
@@ -86,7 +85,7 @@ public final class RaftRpc implements AutoCloseable {
         PeerServer.Admission admission =
                 tls == null ? (connection, request) -> true : new PeerAdmission(() -> members.get())::admits;
         PeerServer bolt = new PeerServer(listenAddress.host(), listenAddress.port(), tls, admission, electionTimeout);
-        this.server = new BoltRpcServer(bolt);
+        this.server = new JraftServer(bolt);
         RaftRpcServerFactory.addRaftRequestProcessors(server, raftRequests, cliRequests);
         this.client = newClient();
     }
