@@ -189,6 +189,16 @@ public final class TableMark {
                 .mark;
     }
 
+    /** Gives a broker that stops one more mark to send, if its last one does not cover its last reset. Returns whether it did. */
+    public synchronized boolean coverLastReset() {
+        boolean isUncovered = !isReplaced() && read().lastReset.mark > sendableMax;
+        if (isUncovered) {
+            advance();
+            advanceLocally();
+        }
+        return isUncovered;
+    }
+
     /** Returns the mark to send to Tidemark. */
     public synchronized long sendable() {
         return Math.min(MarkRow.get(look(), MarkRow.MARK), sendableMax);
