@@ -58,13 +58,13 @@ final class AttachWait {
     /** Ends the waits that need not or cannot go on. */
     void check(Term term, boolean hasFailed, long nanos) {
         if (nanos - checkedNanos >= PAUSE_NANOS && !graceNanos.isPresent()) {
-            long leftNanos = context.attachTimeoutNanos - (checkedNanos - roleNanos);
+            long leftNanos = context.attachTimeoutNanos + term.status.watchNanos - (checkedNanos - roleNanos);
             graceNanos = OptionalLong.of(nanos + Math.min(PAUSE_NANOS, leftNanos));
         }
         checkedNanos = nanos;
         if (role.isMaster() && term.status.state == Status.State.ATTACHED) {
             over = true;
-        } else if (role.isMaster() && (hasFailed || isOverdue(nanos - roleNanos, nanos))) {
+        } else if (role.isMaster() && (hasFailed || isOverdue(nanos - roleNanos - term.status.watchNanos, nanos))) {
             timeOut(term);
         } else if (role.equals(Role.STARTING) && gate.hasDelayedFor(context.attachTimeoutNanos, nanos)) {
             // The broker accepts requests although the plug-in cannot tell its role.

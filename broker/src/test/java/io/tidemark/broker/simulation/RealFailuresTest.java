@@ -292,11 +292,8 @@ class RealFailuresTest {
         play(PRODUCE.with(100), WAIT, SET_LINK.with(2), PRODUCE.with(10), CONSUME.with(0), WAIT);
         play(PRODUCE.with(10), CONSUME.with(0), PASS.with(2), CRASHES, ELECTION, WAIT);
         assertThat(trace)
-                .filteredOn(line -> line.contains("offsets were not loaded"))
-                .singleElement()
-                .asString()
-                .contains("the previous master, a-0:10911, has stopped writing")
-                .doesNotContain("brokers forget");
+                .anyMatch(line -> line.contains("b: attached"))
+                .noneMatch(line -> line.contains("offsets were not loaded") || line.contains("brokers forget"));
     }
 
     @Test

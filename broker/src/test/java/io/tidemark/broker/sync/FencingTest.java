@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.Role;
@@ -117,6 +118,24 @@ class FencingTest extends TermFixture {
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(101);
     }
 
+    @ParameterizedTest
+    @CsvSource({"5000, 3500", "0, 2000"})
+    void onlyTheWatchOfASilentHolderIsLeftOutOfTheTimeout(long idleMillis, long timeoutMillis) {
+        tidemark.idleMillis = idleMillis;
+        Running second = new Running(rival(Role.master(0)));
+        AttachWait wait = new AttachWait(second.context, false);
+        wait.restart(second.broker.role);
+        second.stepAfter(0);
+
+        long waitedMillis = 0;
+        for (; !wait.isOver() && waitedMillis < 10_000; waitedMillis += 100) {
+            pass(100);
+            wait.check(second.term, false, second.context.environment.nanos());
+        }
+
+        assertThat(waitedMillis).isEqualTo(timeoutMillis);
+    }
+
     @Test
     void aMasterWithANewAddressLoadsWhileItWatchesTheOldOne() {
         FakeBroker moved = rival(Role.master(0));
@@ -128,5 +147,6 @@ class FencingTest extends TermFixture {
 
         assertThat(second.state()).isEqualTo(Status.State.LOADING);
         assertThat(second.query()).isEqualTo(500);
+        assertThat(second.term.status.cause).contains("has stopped writing").doesNotContain("brokers forget");
     }
 }

@@ -77,10 +77,6 @@ record LaggingSlave(Variant variant) implements Scenario {
         }
         if (variant == Variant.MANUAL) {
             Replication.MasterAndSlave.promote(slave);
-            // Watching the dead master leaves the load 0.5 s, so the stock twin must not boot at the same time.
-            if (!side.hasPlugin()) {
-                side.meet();
-            }
         }
         slave.launch();
         slave.awaitStarted();
@@ -95,9 +91,6 @@ record LaggingSlave(Variant variant) implements Scenario {
             side.stage().tidemark().cluster().start();
         }
         replicas.awaitClaim(slave);
-        if (variant == Variant.MANUAL && side.hasPlugin()) {
-            side.meet();
-        }
         traffic.start();
         Tally tally = side.finish(traffic, slave);
         traffic.killWith(slave);

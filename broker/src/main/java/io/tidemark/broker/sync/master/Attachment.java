@@ -248,6 +248,7 @@ final class Attachment {
             boolean isLoading = status.state == Status.State.LOADING;
             boolean isSilent = claim.epoch == role.epoch && claimant.seemsSilent(claim);
             if (isLoading && isSilent) {
+                status.watchNanos = claimant.awaitsSilentHolder() ? ClaimAcquirer.WATCHED_NANOS : 0;
                 preloader.takeFromSilentHolder(origin, tidemark, evidence);
             }
             String cause = "the broker name is claimed by " + claim.owner + " with epoch=" + claim.epoch
@@ -282,7 +283,7 @@ final class Attachment {
         private void attach(StoredOffsets stored, Evidence evidence) {
             Claim claim = stored.claim;
             delays.take(evidence);
-            boolean timedOut = environment.nanos() - startedNanos >= context.attachTimeoutNanos;
+            boolean timedOut = environment.nanos() - startedNanos - status.watchNanos >= context.attachTimeoutNanos;
             if (timedOut) {
                 store.avoided.stopWaiting();
             }

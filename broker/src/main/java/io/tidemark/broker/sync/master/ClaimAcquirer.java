@@ -24,7 +24,7 @@ final class ClaimAcquirer {
      * How long a new master must itself see the holder silent. The holder's idle time alone is no proof, because it includes
      * outages of Tidemark and the difference between two nodes' clocks.
      */
-    private static final long WATCHED_NANOS = TimeUnit.MILLISECONDS.toNanos(Publisher.HEARTBEAT_MILLIS);
+    static final long WATCHED_NANOS = TimeUnit.MILLISECONDS.toNanos(Publisher.HEARTBEAT_MILLIS);
 
     /** How long after a new master's arrival a write of the holder shows that both are alive. */
     private static final long CONTEST_NANOS = TimeUnit.SECONDS.toNanos(15);

@@ -9,8 +9,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uses the time that RocketMQ takes to start. The first request of a cold JVM is slow, and a broker at a new address needs most of its
- * attach timeout to watch the old claim. It only reads, because the broker may still fail to lock its store.
+ * Uses the time that RocketMQ takes to start. The first request of a cold JVM is slow, and a broker at a new address must first
+ * watch the old claim. It only reads, because the broker may still fail to lock its store.
  */
 public final class Prefetch {
     private Prefetch() {}

@@ -104,7 +104,7 @@ final class Preloader {
         }
     }
 
-    /** Watching a silent holder takes most of the attach timeout, so its offsets are taken meanwhile. */
+    /** Watching a silent holder takes most of the time for which a request can wait, so its offsets are taken meanwhile. */
     void takeFromSilentHolder(Origin origin, Tidemark tidemark, Evidence evidence) throws IOException {
         if (complete || !mayTake(evidence)) {
             return;

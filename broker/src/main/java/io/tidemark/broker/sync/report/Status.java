@@ -31,6 +31,9 @@ public final class Status {
     /** The error or the other broker that keeps the plug-in from working; "" if there is none. */
     public volatile String cause = "";
 
+    /** For how long a new master must watch a silent holder of the claim. That does not count against the attach timeout. */
+    public volatile long watchNanos;
+
     public volatile long token;
 
     /** The number of changed positions that are not durable in Tidemark. */
