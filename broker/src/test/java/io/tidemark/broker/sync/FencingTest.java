@@ -1,12 +1,12 @@
 package io.tidemark.broker.sync;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FencingTest extends TermFixture {

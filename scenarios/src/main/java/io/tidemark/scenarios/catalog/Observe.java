@@ -45,11 +45,11 @@ record Observe() implements Scenario {
         Report report = stage.report();
         Sides<Tally> observing = crashes.map(Crashes::observing);
         report.compare("observe mode", observing);
-        int stock = observing.stock().duplicates();
-        int plugin = observing.plugin().duplicates();
-        report.target(
-                "duplicates: stock %d, observe mode %d, target about the same".formatted(stock, plugin),
-                isNear(plugin, stock));
+        checkNear(
+                report,
+                "duplicates in observe mode against stock's",
+                observing.plugin().duplicates(),
+                observing.stock().duplicates());
         report.compare("full mode after observe mode", crashes.map(Crashes::full), Restart.FACTOR);
         report.compare("observe mode after full mode", crashes.map(Crashes::back));
     }
@@ -102,8 +102,7 @@ record Observe() implements Scenario {
                 SAVED.matcher(String.join("\n", broker.log())).results().findFirst();
         int saved = line.map(found -> Integer.parseInt(found.group(1))).orElse(0);
         report.require("broker.log reports that the full mode would have saved messages", saved > 0);
-        report.target(
-                "estimate: %d, target about the %d duplicates".formatted(saved, duplicates), isNear(saved, duplicates));
+        checkNear(report, "the estimate against the duplicates", saved, duplicates);
         report.check("brokers history has the same estimate", () -> {
             String history = new OperatorTools(stage).tidemark("brokers", "history", broker.name(), "--output=wide");
             requireContains(history, line.orElseThrow().group());
@@ -137,8 +136,9 @@ record Observe() implements Scenario {
         stage.report().check("Tidemark gets them afterwards", () -> probe.awaitInTidemark(IdleGroup.allAt(2)));
     }
 
-    private static boolean isNear(int actual, int expected) {
-        return Math.abs(actual - expected) <= expected / 4;
+    private static void checkNear(Report report, String what, int actual, int expected) {
+        int error = Math.abs(actual - expected);
+        report.count("%s: %d and %d, off by %d".formatted(what, actual, expected, error), error, expected / 4);
     }
 
     private static void requireContains(String text, String part) {

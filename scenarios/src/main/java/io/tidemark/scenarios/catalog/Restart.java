@@ -1,12 +1,14 @@
 package io.tidemark.scenarios.catalog;
 
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
+import java.util.Map;
 
 /** A single broker and its push consumer are killed together and restarted. */
 record Restart(Platform platform) implements Scenario {
@@ -27,7 +29,7 @@ record Restart(Platform platform) implements Scenario {
     @Override
     public void run(Stage stage) throws Exception {
         JavaRuntime java = platform.java();
-        stage.start(3);
+        stage.start(3, Distribution.V5_5_1, Map.of());
         stage.report().compare("restart of " + platform.label(), stage.sideBySide(side -> run(side, java)), FACTOR);
     }
 
@@ -38,7 +40,7 @@ record Restart(Platform platform) implements Scenario {
         traffic.start();
         for (int kill = 0; kill < side.stage().options().kills(); kill++) {
             side.awaitKillPhase(broker, kill);
-            traffic.killWith(broker);
+            side.kill(traffic, broker);
             broker.start();
             traffic.consumer().start();
             traffic.awaitFlow();

@@ -130,7 +130,7 @@ final class TidemarkOutage implements Scenario {
 
     private static void restart(Side side, Broker broker, Traffic traffic) throws IOException, InterruptedException {
         side.awaitKillPhase(broker, side.stage().options().kills() / 2);
-        traffic.killWith(broker);
+        side.kill(traffic, broker);
         broker.launch();
         broker.awaitStarted();
         traffic.consumer().start();

@@ -65,6 +65,12 @@ final class RunCommand implements Callable<Integer> {
                     + "Use it on an idle machine.")
     private boolean judgeRatios;
 
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Adds a line to the broker.conf of each broker with the plug-in.")
+    private Map<String, String> pluginSettings = new LinkedHashMap<>();
+
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
 
@@ -77,7 +83,7 @@ final class RunCommand implements Callable<Integer> {
         if (kills < 1) {
             throw usageError("--kills=" + kills + ", expected at least 1");
         }
-        Runner runner = new Runner(directory.path(), new Options(kills, judgeRatios), out);
+        Runner runner = new Runner(directory.path(), new Options(kills, judgeRatios, pluginSettings), out);
         List<Result> results = new ArrayList<>();
         for (Scenario scenario : selected()) {
             results.add(runner.run(scenario));

@@ -94,9 +94,10 @@ record FailoverBehindProxy(int routeSeconds) implements Scenario {
         String counts = "%s: %d repeats after a failed acknowledgement, and %d others"
                 .formatted(side.name(), tally.duplicates() - byBroker, byBroker);
         if (side.hasPlugin()) {
-            stage.report().target(counts + ", target at most a second of messages", byBroker <= MESSAGES_PER_SECOND);
+            stage.report().count(counts, byBroker, MESSAGES_PER_SECOND);
         } else {
-            stage.report().note(counts);
+            // At least twice of what the plug-in may repeat.
+            stage.report().fault(counts, byBroker >= 4 * MESSAGES_PER_SECOND);
         }
         return tally;
     }

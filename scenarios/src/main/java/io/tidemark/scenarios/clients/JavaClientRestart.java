@@ -45,7 +45,7 @@ record JavaClientRestart(String name, String client, Protocol protocol, Optional
         for (int kill = 0; kill < side.stage().options().kills(); kill++) {
             awaitCommit(traffic, broker);
             side.awaitKillPhase(broker, kill);
-            traffic.killWith(broker);
+            side.kill(traffic, broker);
             broker.start();
             traffic.consumer().start();
             traffic.awaitFlow();

@@ -27,7 +27,7 @@ public record WithholdingKills(Side side, Broker broker, Traffic traffic) {
             Instant flush = side.awaitFlush(broker);
             withheld.addAll(withhold());
             side.awaitPhase(flush, kill);
-            traffic.killWith(broker);
+            side.kill(traffic, broker);
             broker.start();
             // A gRPC consumer exits if its topic has no route.
             side.stage().nameServer().awaitMaster(traffic.topic(), broker);

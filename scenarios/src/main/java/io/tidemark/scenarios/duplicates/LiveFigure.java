@@ -99,9 +99,8 @@ public record LiveFigure(Failure failure) implements Scenario {
 
     private static void compare(Report report, String what, long predicted, long actual) {
         long tolerance = Math.max(TOLERANCE_MESSAGES, actual * TOLERANCE_PERCENT / 100);
-        report.target(
-                "%s: %d, predicted %d, target within %d".formatted(what, actual, predicted, tolerance),
-                Math.abs(predicted - actual) <= tolerance);
+        long error = Math.abs(predicted - actual);
+        report.count("%s: %d, predicted %d, off by %d".formatted(what, actual, predicted, error), error, tolerance);
     }
 
     private static void checkRecord(Report report, VerdictWatch verdicts, Kill kill, String outcome)

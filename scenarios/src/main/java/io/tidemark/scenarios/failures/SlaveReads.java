@@ -70,7 +70,7 @@ final class SlaveReads {
         trial.checkpointUnrelated(master);
         trial.sendUnrelated(master);
         long lost = power.cut();
-        trial.report().target(trial.side().name() + ": the log loses " + lost + " bytes", lost > 0);
+        trial.report().fault(trial.side().name() + ": the log loses " + lost + " bytes", lost > 0);
         readSlave();
         return returnToMaster();
     }

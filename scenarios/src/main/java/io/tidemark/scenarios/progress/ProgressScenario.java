@@ -120,12 +120,8 @@ public final class ProgressScenario implements Scenario {
                         results.plugin().repeats());
         if (failure == Failure.LAGGING) {
             report.note(counts);
-        } else if (work.repeatsMax() == 0) {
-            report.require(counts, results.plugin().repeats() == 0);
         } else {
-            report.target(
-                    counts + ", target at most " + work.repeatsMax(),
-                    results.plugin().repeats() <= work.repeatsMax());
+            report.count(counts, results.plugin().repeats(), work.repeatsMax());
         }
     }
 

@@ -44,7 +44,7 @@ final class StaleTimer implements Scenario {
                         "with the plug-in, the topic has " + delivered.plugin(),
                         delivered.plugin().equals(List.of(0L, 2L)));
         stage.report()
-                .target("a stock broker stops delivering", delivered.stock().equals(List.of(0L)));
+                .fault("a stock broker stops delivering", delivered.stock().equals(List.of(0L)));
     }
 
     private static List<Long> deliver(Side side) throws Exception {

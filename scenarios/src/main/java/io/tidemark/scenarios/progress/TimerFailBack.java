@@ -55,7 +55,7 @@ record TimerFailBack(Distribution release) implements Scenario {
                         "with the plug-in, the topic has " + delivered.plugin(),
                         delivered.plugin().containsAll(REPLICATED));
         stage.report()
-                .target(
+                .fault(
                         "a stock broker loses some, and has " + delivered.stock(),
                         !delivered.stock().containsAll(REPLICATED));
     }

@@ -151,7 +151,7 @@ final class Uncopied {
             return new Received(IDS, received);
         }
         List<Long> received = pop(next, topic, group, List.of());
-        trial.report().target("a stock successor loses the messages", received.isEmpty());
+        trial.report().fault("a stock successor loses the messages", received.isEmpty());
         return new Received(received, received);
     }
 
@@ -225,7 +225,7 @@ final class Uncopied {
     }
 
     private void checkLacks(Broker slave, String name) throws IOException {
-        trial.report().target("the slave has not copied " + name, !slave.admin().hasTopic(name));
+        trial.report().fault("the slave has not copied " + name, !slave.admin().hasTopic(name));
     }
 
     /** POPs the waiting messages, and never acknowledges them. A busy broker returns none. */

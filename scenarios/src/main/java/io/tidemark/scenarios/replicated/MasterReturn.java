@@ -69,7 +69,7 @@ record MasterReturn(boolean slaveActsAsMaster) implements Scenario {
             master.admin().commit(side.topic(), PROBE_GROUP, 0, probeOffset);
             replicas.awaitReplicated(master);
             side.awaitKillPhase(master, kill);
-            traffic.killWith(master);
+            side.kill(traffic, master);
             int duplicatesBefore =
                     Tally.of(List.of(), traffic.consumer().journal().consumed()).duplicates();
 

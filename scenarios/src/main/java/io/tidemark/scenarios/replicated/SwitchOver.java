@@ -29,7 +29,7 @@ record SwitchOver(Side side, ReplicaSet replicas, Traffic traffic, Duration sync
             restartKilledMembers(master);
             awaitKillPhase(master, kill);
             long epochBefore = side.hasPlugin() ? epoch(master) : 0;
-            traffic.killWith(master);
+            side.kill(traffic, master);
             master = replicas.awaitMaster();
             if (side.hasPlugin()) {
                 long epoch = epoch(master);
@@ -52,16 +52,13 @@ record SwitchOver(Side side, ReplicaSet replicas, Traffic traffic, Duration sync
         replicas.awaitReplicated(master);
     }
 
-    /** Returns on both sides at once. The kills are spread evenly over the stock slave's sync cycle. */
+    /** Spreads the kills evenly over the sync cycle of this side's slave. */
     private void awaitKillPhase(Broker master, int kill) throws InterruptedException {
         side.meet();
-        if (!side.hasPlugin()) {
-            ReplicaSet.awaitOffsetSync(replicas.others(master).get(0), syncInterval);
-            Thread.sleep(syncInterval.toMillis()
-                    * (2L * kill + 1)
-                    / (2L * side.stage().options().kills()));
-        }
-        side.meet();
+        ReplicaSet.awaitOffsetSync(replicas.others(master).get(0), syncInterval);
+        Thread.sleep(syncInterval.toMillis()
+                * (2L * kill + 1)
+                / (2L * side.stage().options().kills()));
     }
 
     private long epoch(Broker master) throws IOException {

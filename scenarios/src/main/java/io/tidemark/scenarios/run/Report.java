@@ -24,6 +24,7 @@ public final class Report {
     private final long startNanos = System.nanoTime();
     private final List<Comparison> comparisons = new CopyOnWriteArrayList<>();
     private volatile boolean failed;
+    private volatile boolean missedFault;
 
     public Report(String scenario, boolean judgeTiming, PrintWriter out) {
         this.scenario = scenario;
@@ -68,6 +69,27 @@ public final class Report {
         }
     }
 
+    /** Records a count of messages and its {@linkplain #target target}. Twice as many always fail the scenario. */
+    public void count(String what, long count, long target) {
+        if (count > 2 * target) {
+            fail("%s, expected at most %d".formatted(what, 2 * target));
+        } else {
+            target("%s, target at most %d".formatted(what, target), count <= target);
+        }
+    }
+
+    /** Records whether the scenario's fault took place. If not, the run proves nothing, and the {@link Runner} repeats it. */
+    public void fault(String claim, boolean tookPlace) {
+        if (!tookPlace) {
+            missedFault = true;
+        }
+        print(tookPlace ? "ok" : "missed", claim);
+    }
+
+    boolean hasMissedFault() {
+        return missedFault;
+    }
+
     /** Records a delay and its {@linkplain #target target}. */
     public void delay(String what, Duration delay, Duration target) {
         target(
@@ -75,14 +97,23 @@ public final class Report {
                 delay.compareTo(target) <= 0);
     }
 
-    /** Adds a line to the table. The plug-in must skip nothing, and aims at 1/{@code factor} of stock's duplicates. */
+    /**
+     * Adds a line to the table. The plug-in must skip nothing, and aims at 1/{@code factor} of stock's duplicates. On any machine,
+     * it must stay within half of stock's, or within stock's if the factor is 1.
+     */
     public void compare(String label, Sides<Tally> tallies, int factor) {
         Comparison comparison = add(label, tallies, OptionalInt.of(factor));
-        target(
-                "duplicates: stock %d, plug-in %d, target at most 1/%d of stock"
-                        .formatted(
-                                tallies.stock().duplicates(), tallies.plugin().duplicates(), factor),
-                comparison.meetsRatio());
+        int stock = tallies.stock().duplicates();
+        int plugin = tallies.plugin().duplicates();
+        int bound = stock / Math.min(2, factor);
+        String counts = "duplicates: stock %d, plug-in %d".formatted(stock, plugin);
+        if (stock == 0) {
+            fault(counts + ", expected some on stock", false);
+        } else if (plugin > bound) {
+            fail(counts + ", expected at most " + bound);
+        } else {
+            target("%s, target at most 1/%d of stock".formatted(counts, factor), comparison.meetsRatio());
+        }
     }
 
     /** Adds a line to the table, without a target for duplicates. The plug-in must skip nothing. */

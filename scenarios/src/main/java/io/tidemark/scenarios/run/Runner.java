@@ -12,6 +12,8 @@ import java.util.List;
 /** Runs scenarios, each in its own directory. The files of a failed scenario stay until its next run. Thread-safe. */
 public record Runner(Path directory, Options options, PrintWriter out) {
 
+    private static final int ATTEMPTS_MAX = 3;
+
     /** How a scenario ended. */
     public enum Verdict {
         PASSED,
@@ -22,8 +24,12 @@ public record Runner(Path directory, Options options, PrintWriter out) {
     /** A scenario's verdict and its lines of the results table. */
     public record Result(Verdict verdict, List<Comparison> comparisons) {}
 
-    /** Runs one scenario, and ends all its processes. */
+    /** Runs one scenario, again if its fault does not take place, and ends all its processes. */
     public Result run(Scenario scenario) throws IOException {
+        return run(scenario, 1);
+    }
+
+    private Result run(Scenario scenario, int attempt) throws IOException {
         Path own = directory.resolve(scenario.name());
         ClusterNode.deleteTree(own);
         Files.createDirectories(own);
@@ -43,6 +49,13 @@ public record Runner(Path directory, Options options, PrintWriter out) {
             e.printStackTrace(new PrintWriter(trace));
             Files.writeString(own.resolve("failure.txt"), trace.toString());
             report.fail(e.toString());
+        }
+        if (report.hasMissedFault() && !report.hasFailed()) {
+            if (attempt < ATTEMPTS_MAX) {
+                report.note("the fault did not take place; trying again");
+                return run(scenario, attempt + 1);
+            }
+            report.fail("the fault did not take place in " + attempt + " attempts");
         }
         if (report.hasFailed()) {
             report.note("logs and data: " + own);

@@ -91,6 +91,7 @@ public final class Side {
         if (hasPlugin()) {
             broker.installPlugin();
             broker.set("tidemarkServers", stage.tidemark().servers());
+            stage.options().pluginSettings().forEach(broker::set);
             pluginSettings.forEach(broker::set);
         }
         return broker;
@@ -155,7 +156,7 @@ public final class Side {
     }
 
     /**
-     * Returns on both sides at once, at a fixed phase of the stock broker's flush cycle. The phases of a run's kills are
+     * Returns at a fixed phase of this broker's own flush cycle. The phases of a run's kills are
      * spread evenly over the cycle, so a single kill comes in its middle. With delayed messages, the cycle is that of
      * the delay levels' offsets.
      *
@@ -165,24 +166,25 @@ public final class Side {
         awaitPhase(awaitFlush(broker), kill);
     }
 
-    /** The first half of {@link #awaitKillPhase}: returns on both sides when the stock broker has written its offsets. */
+    /** The first half of {@link #awaitKillPhase}: returns when the broker has written its offsets. */
     public Instant awaitFlush(Broker broker) throws IOException, InterruptedException {
         meet();
         Path file = workload == Workload.DELAYED ? broker.delayOffsetFile() : broker.offsetFile();
-        Instant flush = keepsTime() ? broker.awaitWrite(file) : Instant.now();
-        meet();
-        return flush;
+        return broker.awaitWrite(file);
     }
 
     /** The second half of {@link #awaitKillPhase}. */
     public void awaitPhase(Instant flush, int kill) throws InterruptedException {
-        if (keepsTime()) {
-            Duration cycle = workload == Workload.DELAYED ? Broker.DELAY_FLUSH_INTERVAL : Broker.FLUSH_INTERVAL;
-            Duration phase = cycle.multipliedBy(2L * kill + 1)
-                    .dividedBy(2L * stage.options().kills());
-            Thread.sleep(Math.max(
-                    0, Duration.between(Instant.now(), flush.plus(phase)).toMillis()));
-        }
+        Duration cycle = workload == Workload.DELAYED ? Broker.DELAY_FLUSH_INTERVAL : Broker.FLUSH_INTERVAL;
+        Duration phase =
+                cycle.multipliedBy(2L * kill + 1).dividedBy(2L * stage.options().kills());
+        Thread.sleep(
+                Math.max(0, Duration.between(Instant.now(), flush.plus(phase)).toMillis()));
+    }
+
+    /** Kills a broker and its consumer. Waits for the other side's kill, whose traffic a restart would slow down. */
+    public void kill(Traffic traffic, Broker broker) throws IOException, InterruptedException {
+        traffic.killWith(broker);
         meet();
     }
 
@@ -217,9 +219,5 @@ public final class Side {
                         "%s: %d messages failed, and %d of their retries were lost"
                                 .formatted(name(), failed.size(), lost),
                         !failed.isEmpty() && lost == 0);
-    }
-
-    private boolean keepsTime() {
-        return !hasPlugin() || sides.getRegisteredParties() == 1;
     }
 }

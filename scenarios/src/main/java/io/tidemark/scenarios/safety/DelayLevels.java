@@ -67,7 +67,7 @@ public final class DelayLevels {
         pair.awaitReplicated();
         pair.slave().kill();
         trial.report()
-                .target(
+                .fault(
                         trial.side().name() + ": the slave stops before level 2 is delivered",
                         master.admin().delayOffset(2) == 0);
         // The group reads nothing of the lost tail, so only the next master can deliver level 2 to it.

@@ -166,7 +166,7 @@ public final class ElectedPair {
         trial.sendUnrelated(next);
         rejoin();
         trial.report()
-                .target(
+                .fault(
                         trial.side().name() + ": the old master's table arrives after the election",
                         ReplicaSet.offsetSyncs(next) > copies);
         return next;

@@ -140,7 +140,7 @@ final class TidemarkFaults {
             trial.side()
                     .stage()
                     .report()
-                    .target(
+                    .fault(
                             "Tidemark stalls before the broker has attached",
                             !Trial.state(moved).equals("ATTACHED"));
             Thread.sleep(OUTAGE.toMillis());

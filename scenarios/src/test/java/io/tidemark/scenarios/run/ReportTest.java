@@ -24,10 +24,12 @@ class ReportTest {
         "2000, 0, 50, true,  false",
         "2000, 0, 51, true,  true",
         "2000, 0, 51, false, false",
+        "2000, 0, 250, false, false",
+        "2000, 0, 251, false, true",
         "2000, 1, 0,  false, true",
         "0,    0, 0,  false, true"
     })
-    void skipAlwaysFailsAndRatioOnlyIfTimingIsEnforced(
+    void aSkipOrOverHalfOfStocksRepeatsAlwaysFail(
             int consumed, int skipped, int duplicates, boolean judgeTiming, boolean fails) {
         Report report = new Report("restart", judgeTiming, new PrintWriter(output));
 
@@ -42,6 +44,16 @@ class ReportTest {
         Report report = new Report("lagging", false, new PrintWriter(output));
 
         report.warnings("slave", List.of(new PluginWarning(kind, "a line")), Set.of("short-log"));
+
+        assertThat(report.hasFailed()).isEqualTo(fails);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"120, 60, false", "121, 60, true", "0, 0, false", "1, 0, true"})
+    void aCountOfOverTwiceItsTargetAlwaysFails(int count, int target, boolean fails) {
+        Report report = new Report("proxy", false, new PrintWriter(output));
+
+        report.count("repeats", count, target);
 
         assertThat(report.hasFailed()).isEqualTo(fails);
     }

@@ -263,7 +263,9 @@ final class Publisher {
         long deadlineNanos = environment.nanos() + 1_000 * MILLIS;
         needsLogEnd = true;
         for (int scans = 0;
-                !isDormant() && environment.nanos() - deadlineNanos < 0 && (batch != null || scans == 0 || store.mark.coverLastReset()); ) {
+                !isDormant()
+                        && environment.nanos() - deadlineNanos < 0
+                        && (batch != null || scans == 0 || store.mark.coverLastReset()); ) {
             if (batch == null) {
                 scannedMark = 0;
                 scans++;
