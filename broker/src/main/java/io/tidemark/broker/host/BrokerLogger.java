@@ -5,12 +5,14 @@ import io.tidemark.broker.sync.port.PluginLog;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.BrokerConfig;
+import org.jspecify.annotations.Nullable;
 
 /** Writes to the broker's own logger, whose API is in a different package in each major version. */
 final class BrokerLogger implements PluginLog {
     private static final Pattern CONTROL_CHARACTERS = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
-    private final Object logger;
+    /** Null in a release that lacks it. The plug-in is off there, and says so in its status and reports. */
+    private final @Nullable Object logger;
 
     /** Tells the brokers of one container apart. */
     private final String suffix;
@@ -20,7 +22,7 @@ final class BrokerLogger implements PluginLog {
         suffix = Symbol.IN_CONTAINER.isTrue(config)
                 ? " [" + config.getBrokerName() + " at " + controller.getBrokerAddr() + "]"
                 : "";
-        logger = Symbol.BROKER_LOGGER.get(controller);
+        logger = Symbol.BROKER_LOGGER.call(controller);
     }
 
     @Override

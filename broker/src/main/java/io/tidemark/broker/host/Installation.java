@@ -33,6 +33,7 @@ import io.tidemark.broker.sync.SystemEnvironment;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.ClusterGuard;
+import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.ReplicaReport;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.TidemarkConnection;
@@ -56,31 +57,40 @@ import org.apache.rocketmq.broker.transaction.AbstractTransactionalMessageCheckL
 public final class Installation {
     private Installation() {}
 
-    /** Installs the plug-in. An exception ends the broker's start; that needs an invalid setting or strict mode. */
+    /** Installs the plug-in. An exception ends the broker's start, and needs a {@code tidemarkStrict} that is true or invalid. */
     public static void install(BrokerController controller) {
+        PluginLog logger = new BrokerLogger(controller);
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        AbstractTransactionalMessageCheckListener listener = SiteListener.create(loader);
+        AbstractTransactionalMessageCheckListener listener = SiteListener.create(loader, logger);
         listener.setBrokerController(controller);
         controller.setTransactionalMessageCheckListener(listener);
 
-        PluginLog logger = new BrokerLogger(controller);
         PluginJars.warnIfSeveral(loader, logger);
+        boolean mayBeStrict = Boolean.getBoolean("tidemark.strict");
         try {
-            PluginSettings settings = PluginSettings.load(brokerConf(controller), System.getProperties());
+            Properties brokerConf = brokerConf(controller);
+            mayBeStrict = true;
+            PluginSettings settings = PluginSettings.load(brokerConf, System.getProperties());
+            mayBeStrict = settings != null && settings.strict();
             if (settings == null) {
-                stayInactive(controller, logger);
+                stayInactive(controller, brokerConf, logger);
             } else {
                 settings.warnings().forEach(logger::warn);
-                startOrBypass(controller, settings, logger);
+                start(controller, settings, logger);
             }
-        } catch (RuntimeException e) {
-            logger.error("the broker does not start: " + e.getMessage(), e);
-            throw e;
+        } catch (IOException | RuntimeException | Error e) {
+            if (mayBeStrict) {
+                logger.error("the broker does not start: " + e.getMessage(), e);
+                throw new IllegalStateException(e.getMessage(), e);
+            }
+            String cause = "the plug-in cannot start, so the broker runs as a stock broker: " + e;
+            logger.error(cause, e);
+            showCause(controller, cause, logger);
         }
     }
 
-    private static void stayInactive(BrokerController controller, PluginLog logger) {
-        String cause = PluginSettings.explainMissingServers(brokerConf(controller), System.getProperties());
+    private static void stayInactive(BrokerController controller, Properties brokerConf, PluginLog logger) {
+        String cause = PluginSettings.explainMissingServers(brokerConf, System.getProperties());
         if (cause == null) {
             logger.info("tidemarkServers is not set, so the plug-in does nothing");
         } else {
@@ -98,43 +108,24 @@ public final class Installation {
     }
 
     /** Returns the broker's settings. A broker in a container registers them only later, but knows its file. */
-    private static Properties brokerConf(BrokerController controller) {
+    private static Properties brokerConf(BrokerController controller) throws IOException {
         Object file = Symbol.SETTINGS_FILE.call(controller.getBrokerConfig());
         // Outside a container, brokerConfigPath is only where updateBrokerConfig saves, and may be empty.
         if (file == null || !Symbol.IN_CONTAINER.isTrue(controller.getBrokerConfig())) {
             return (Properties) Symbol.ALL_SETTINGS.get(Symbol.CONFIGURATION.get(controller));
         }
-        try {
-            return PluginSettings.read(Paths.get(file.toString()));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the broker's settings from " + file, e);
-        }
-    }
-
-    /** A part of RocketMQ that the plug-in needs may be missing or different in a release that it does not know. */
-    private static void startOrBypass(BrokerController controller, PluginSettings settings, PluginLog logger) {
-        try {
-            start(controller, settings, logger);
-        } catch (IOException | RuntimeException | LinkageError e) {
-            if (settings.strict()) {
-                throw new IllegalStateException(e.getMessage(), e);
-            }
-            String cause = "the plug-in cannot start, so the broker runs as a stock broker: " + e;
-            logger.error(cause, e);
-            showCause(controller, cause, logger);
-        }
+        return PluginSettings.read(Paths.get(file.toString()));
     }
 
     private static void start(BrokerController controller, PluginSettings settings, PluginLog logger)
             throws IOException {
-        String brokerName = BrokerName.inTidemark(controller.getBrokerConfig().getBrokerName());
         RocketMqVersion version = RocketMqVersion.current();
         version.requireSupported();
         version.warnIfUntested(logger);
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
         Mechanisms mechanisms = new Mechanisms(version, Symbol.USES_DLEDGER.isTrue(controller.getMessageStoreConfig()));
         if (!mechanisms.isOn(Mechanism.OFFSETS)) {
-            if (!settings.strict()) {
+            if (!settings.strict() && !settings.servers().isEmpty()) {
                 UnsupportedReplica.report(controller, settings, identity(mode, version), mechanisms, logger);
             }
             throw new IllegalStateException(mechanisms.defect());
@@ -146,6 +137,11 @@ public final class Installation {
         DledgerQueues dledger = mechanisms.isOn(Mechanism.QUEUE_REPAIR)
                 ? new DledgerQueues(controller, settings.observes(), logger)
                 : null;
+        SettingsWatch watch = new SettingsWatch(settings, logger);
+        if (settings.servers().isEmpty()) {
+            throw new IllegalArgumentException(watch.problem());
+        }
+        String brokerName = BrokerName.inTidemark(controller.getBrokerConfig().getBrokerName());
         ConfiguredResets resets = new ConfiguredResets(controller, logger);
         StockOffsetTable table = new StockOffsetTable(controller, resets, mode);
         RocketMqBroker broker =
@@ -171,7 +167,10 @@ public final class Installation {
         ReplicaReporter member = new ReplicaReporter(
                 broker::address,
                 identity(mode, version),
-                () -> mechanisms.amend(dledger == null ? replicator.forecast() : dledger.amend(replicator.forecast())),
+                () -> {
+                    Forecast forecast = watch.amend(replicator.forecast());
+                    return mechanisms.amend(dledger == null ? forecast : dledger.amend(forecast));
+                },
                 new RocketMqCoverage(controller, broker, broker.log(), version, heartbeats, settings, guard, dledger),
                 broker.replication(),
                 new KnownPeers(store.resolve("tidemark.peers"), logger::warn),
@@ -211,6 +210,9 @@ public final class Installation {
         RuntimeInfo.show(controller, () -> {
             Map<String, String> fields = replicator.statusFields();
             fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));
+            if (!watch.problem().isEmpty()) {
+                fields.put("tidemarkCause", watch.problem());
+            }
             return fields;
         });
         if (survivors != null) {

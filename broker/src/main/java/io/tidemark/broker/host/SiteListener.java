@@ -2,10 +2,10 @@ package io.tidemark.broker.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.broker.sync.port.PluginLog;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.Collections;
 import org.apache.rocketmq.broker.transaction.AbstractTransactionalMessageCheckListener;
@@ -23,43 +23,37 @@ final class SiteListener {
 
     /**
      * Creates the first listener other than the plug-in's that any line of any such resource names. Returns RocketMQ's
-     * default listener if there is none.
+     * default listener if there is none, or if it cannot be created, as RocketMQ does.
      */
-    static AbstractTransactionalMessageCheckListener create(ClassLoader loader) {
-        String name = find(loader);
-        if (name == null) {
-            return new DefaultTransactionalMessageCheckListener();
-        }
+    static AbstractTransactionalMessageCheckListener create(ClassLoader loader, PluginLog logger) {
         try {
-            return loader.loadClass(name)
-                    .asSubclass(AbstractTransactionalMessageCheckListener.class)
-                    .getDeclaredConstructor()
-                    .newInstance();
-        } catch (ReflectiveOperationException | ClassCastException e) {
-            throw new IllegalStateException(
-                    "tidemark: cannot create the transaction check listener " + name + "; correct its name in "
-                            + RESOURCE,
+            String name = find(loader);
+            if (name != null) {
+                return loader.loadClass(name)
+                        .asSubclass(AbstractTransactionalMessageCheckListener.class)
+                        .getDeclaredConstructor()
+                        .newInstance();
+            }
+        } catch (IOException | ReflectiveOperationException | ClassCastException | LinkageError e) {
+            logger.error(
+                    "cannot create the site's transaction check listener, so the default one runs; correct " + RESOURCE,
                     e);
         }
+        return new DefaultTransactionalMessageCheckListener();
     }
 
-    private static @Nullable String find(ClassLoader loader) {
-        try {
-            for (URL resource : Collections.list(loader.getResources(RESOURCE))) {
-                try (BufferedReader lines = new BufferedReader(new InputStreamReader(resource.openStream(), UTF_8))) {
-                    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                        String name = line.replace("\uFEFF", "")
-                                .replaceFirst("#.*", "")
-                                .trim();
-                        if (!name.isEmpty() && !name.equals(PLUGIN_CLASS)) {
-                            return name;
-                        }
+    private static @Nullable String find(ClassLoader loader) throws IOException {
+        for (URL resource : Collections.list(loader.getResources(RESOURCE))) {
+            try (BufferedReader lines = new BufferedReader(new InputStreamReader(resource.openStream(), UTF_8))) {
+                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                    String name =
+                            line.replace("\uFEFF", "").replaceFirst("#.*", "").trim();
+                    if (!name.isEmpty() && !name.equals(PLUGIN_CLASS)) {
+                        return name;
                     }
                 }
             }
-            return null;
-        } catch (IOException e) {
-            throw new UncheckedIOException("tidemark: cannot read " + RESOURCE, e);
         }
+        return null;
     }
 }

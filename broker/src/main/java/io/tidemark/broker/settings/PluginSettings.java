@@ -10,14 +10,16 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The plug-in's validated settings, as described in docs/reference/broker-settings.md. Immutable. */
+/** The plug-in's validated settings, as described in docs/reference/broker-settings.md. Thread-safe. */
 public final class PluginSettings {
     private static final int PORT_MAX = 65_535;
     private static final int TIMEOUT_MILLIS_MAX = 600_000;
@@ -31,6 +33,7 @@ public final class PluginSettings {
 
     private final List<InetSocketAddress> servers;
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> invalid = new ArrayList<>();
     private final boolean observes;
     private final boolean strict;
     private final int attachTimeoutMillis;
@@ -40,26 +43,42 @@ public final class PluginSettings {
     private final @Nullable TlsSettings tls;
 
     private PluginSettings(SettingValues values) {
-        servers = parseServers(values);
+        List<InetSocketAddress> listed = parse(() -> parseServers(values)).orElse(Collections.emptyList());
+        account = parse(() -> Account.of(values)).orElse(null);
+        tls = parse(() -> TlsSettings.of(values)).orElse(null);
+        // A connection would otherwise lack its account or TLS.
+        servers = invalid.isEmpty() ? listed : Collections.emptyList();
         // The full mode changes what consumers get, so it must not be the result of a typing error.
         boolean isModeInDoubt = !values.has(Setting.MODE) && values.misspelt.containsValue(Setting.MODE);
-        observes = parseObserves(values) || isModeInDoubt;
+        Optional<Boolean> mode = parse(() -> parseObserves(values) || isModeInDoubt);
+        observes = mode.orElse(true);
         values.misspelt.forEach((name, meant) -> warnings.add(name + " is not a setting; did you mean "
                 + (name.startsWith("-D") ? "-D" + meant.property : meant.key) + "?"
                 + (isModeInDoubt && meant == Setting.MODE ? " The plug-in only observes meanwhile." : "")));
-        strict = values.flag(Setting.STRICT, false) && !observes;
-        attachTimeoutMillis = values.millis(Setting.ATTACH_TIMEOUT_MILLIS, 2_000, 0, TIMEOUT_MILLIS_MAX);
-        requestTimeoutMillis = values.millis(Setting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
-        flushIntervalMillis = values.millis(Setting.FLUSH_INTERVAL_MILLIS, 250, 0, FLUSH_INTERVAL_MILLIS_MAX);
-        account = Account.of(values);
-        tls = TlsSettings.of(values);
+        strict = values.flag(Setting.STRICT, false) && !mode.orElse(false);
+        attachTimeoutMillis = millis(values, Setting.ATTACH_TIMEOUT_MILLIS, 2_000, 0, TIMEOUT_MILLIS_MAX);
+        requestTimeoutMillis = millis(values, Setting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
+        flushIntervalMillis = millis(values, Setting.FLUSH_INTERVAL_MILLIS, 250, 0, FLUSH_INTERVAL_MILLIS_MAX);
+    }
+
+    private int millis(SettingValues values, Setting setting, int absent, int min, int max) {
+        return parse(() -> values.millis(setting, absent, min, max)).orElse(absent);
+    }
+
+    private <T> Optional<T> parse(Supplier<@Nullable T> parser) {
+        try {
+            return Optional.ofNullable(parser.get());
+        } catch (IllegalArgumentException e) {
+            invalid.add(String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
     }
 
     /**
-     * Validates the settings and the files that they name. A system property overrides its key in broker.conf.
+     * Reads the settings. A system property overrides its key in broker.conf.
      *
      * @return the settings, or null if no server is set
-     * @throws IllegalArgumentException if a setting is invalid; the message never contains a secret
+     * @throws IllegalArgumentException if {@code tidemarkStrict} is invalid, or is true and there is a {@link #problem}
      */
     public static @Nullable PluginSettings load(Properties brokerConf, Properties system) {
         SettingValues values = new SettingValues(brokerConf, system);
@@ -67,17 +86,29 @@ public final class PluginSettings {
             return null;
         }
         PluginSettings settings = new PluginSettings(values);
-        try {
-            if (settings.account != null) {
-                settings.account.readSecretKey();
-            }
-            if (settings.tls != null) {
-                settings.tls.readContext();
-            }
-        } catch (IOException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
+        String problem = settings.strict ? settings.problem() : "";
+        if (!problem.isEmpty()) {
+            throw new IllegalArgumentException(problem);
         }
         return settings;
+    }
+
+    /** Reads the files again, and names the invalid values or an unusable file. Returns "" if there is none, and never a secret. */
+    public String problem() {
+        if (!invalid.isEmpty()) {
+            return String.join(". ", invalid) + ". Correct that, and restart the broker";
+        }
+        try {
+            if (account != null) {
+                account.readSecretKey();
+            }
+            if (tls != null) {
+                tls.checkFiles();
+            }
+            return "";
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage());
+        }
     }
 
     /** Explains why {@link #load} returned null. Returns null if no key suggests that the plug-in was meant to run. */
@@ -145,7 +176,7 @@ public final class PluginSettings {
         return Collections.unmodifiableList(warnings);
     }
 
-    /** Returns the nodes' client addresses, unresolved; at least one. */
+    /** Returns the nodes' client addresses, unresolved; none if a setting of the connection is invalid. */
     public List<InetSocketAddress> servers() {
         return servers;
     }

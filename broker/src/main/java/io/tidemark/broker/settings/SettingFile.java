@@ -9,6 +9,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /** A small text file that a setting names. Its errors name the setting and the file, never the content. */
@@ -32,7 +33,12 @@ final class SettingFile {
     /** Reads the file's current content. */
     String read() throws IOException {
         try {
-            if (Files.size(path) <= BYTES_MAX) {
+            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+            if (file.isOther()) {
+                // A pipe or a device could block the broker's start.
+                throw new IOException("it is not a regular file");
+            }
+            if (file.size() <= BYTES_MAX) {
                 return decode(Files.readAllBytes(path));
             }
         } catch (NoSuchFileException e) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -12,12 +13,15 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** How the plug-in verifies nodes and identifies itself with TLS. Immutable. */
+/** How the plug-in verifies nodes and identifies itself with TLS. Thread-safe. */
 public final class TlsSettings {
     private final @Nullable SettingFile trust;
     private final @Nullable SettingFile certificate;
     private final @Nullable SettingFile key;
     private final boolean hostNameVerification;
+
+    /** A hash of the files' content when they were last found usable, or 0. */
+    private volatile int usableHash;
 
     private TlsSettings(SettingValues values) {
         trust = SettingFile.of(values, Setting.TLS_TRUST);
@@ -37,6 +41,18 @@ public final class TlsSettings {
     /** Returns whether a node's certificate must be for the host that the plug-in connects to. */
     public boolean hostNameVerification() {
         return hostNameVerification;
+    }
+
+    /** Checks the files. Parses them only if they have changed, because that takes milliseconds. */
+    void checkFiles() throws IOException {
+        int hash = 1;
+        for (SettingFile file : Arrays.asList(trust, certificate, key)) {
+            hash = 31 * hash + (file == null ? 0 : file.read().hashCode());
+        }
+        if (hash != usableHash) {
+            readContext();
+            usableHash = hash;
+        }
     }
 
     /** Creates a context from the files' current content, so that certificates can be rotated. */

@@ -108,6 +108,29 @@ class PluginSettingsTest {
     }
 
     @Test
+    void anInvalidModeObservesAndAnInvalidDurationKeepsItsDefault() throws IOException {
+        PluginSettings settings = load(SERVERS, "tidemarkMode=ful", "tidemarkAttachTimeoutMillis=5s");
+
+        assertThat(settings.observes()).isTrue();
+        assertThat(settings.attachTimeoutMillis()).isEqualTo(2_000);
+        assertThat(settings.servers()).hasSize(1);
+        assertThat(settings.problem()).contains("'ful'", "'5s'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tidemarkTls=yes", "tidemarkTlsKey=broker.key", "tidemarkAccount=brokers"})
+    void anInvalidAccountOrTlsSettingLeavesNoServerToConnectTo(String line) throws IOException {
+        assertThat(load(SERVERS, line).servers()).isEmpty();
+    }
+
+    @Test
+    void rejectsAnInvalidStrictEvenOnAnObserver() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> load(SERVERS, "tidemarkMode=observe", "tidemarkStrict=1"))
+                .withMessage("tidemarkStrict: '1' is invalid, expected true or false");
+    }
+
+    @Test
     void namesTheSystemPropertyThatIsInvalid() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PluginSettings.load(properties(SERVERS), properties("tidemark.strict=yes")))
@@ -137,7 +160,6 @@ class PluginSettingsTest {
                     tidemarkServers=,                 | ',' is invalid
                     tidemarkServers=n1:1#production   | Put comments on a line of their own
                     tidemarkMode=observer             | tidemarkMode: 'observer' is invalid, expected full or observe
-                    tidemarkStrict=1                  | tidemarkStrict: '1' is invalid, expected true or false
                     tidemarkAttachTimeoutMillis=5s    | milliseconds from 0 to 600000
                     tidemarkFlushIntervalMillis=1001  | milliseconds from 0 to 1000
                     tidemarkRequestTimeoutMillis=3    | milliseconds from 100 to 600000
@@ -147,9 +169,10 @@ class PluginSettingsTest {
                     tidemarkTlsCertificate=broker.crt | tidemarkTlsCertificate is set, but tidemarkTlsKey is not
                     tidemarkTlsTrust=missing.crt      | missing.crt: no such file
                     """)
-    void explainsAnInvalidSettingWithoutTheSecret(String line, String message) {
+    void explainsAnInvalidSettingWithoutTheSecret(String line, String message) throws IOException {
+        assertThat(load(SERVERS, line).problem()).contains(message).doesNotContain("hunter2");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> load(SERVERS, line))
+                .isThrownBy(() -> load(SERVERS, line, "tidemarkStrict=true"))
                 .withMessageContaining(message)
                 .withMessageNotContaining("hunter2");
     }
@@ -213,9 +236,9 @@ class PluginSettingsTest {
     void rejectsASecretFileWithoutExactlyOneLine(String content) throws IOException {
         Path file = Files.writeString(directory.resolve("secret"), content);
 
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> load(SERVERS, "tidemarkAccount=a", "tidemarkSecretKeyFile=" + file))
-                .withMessage("tidemarkSecretKeyFile=" + file
+        assertThat(load(SERVERS, "tidemarkAccount=a", "tidemarkSecretKeyFile=" + file)
+                        .problem())
+                .isEqualTo("tidemarkSecretKeyFile=" + file
                         + ": expected one line with the secret key of a and nothing else");
     }
 

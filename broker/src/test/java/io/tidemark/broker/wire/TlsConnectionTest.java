@@ -3,8 +3,8 @@ package io.tidemark.broker.wire;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.core.tls.IdentityFiles;
 import io.tidemark.failover.wire.CertificateAuthority;
 import java.io.IOException;
@@ -82,20 +82,37 @@ class TlsConnectionTest {
     }
 
     @Test
-    void rejectsUnusableFilesWhenTheSettingsAreLoaded() {
+    void namesAnUnusableFile() throws IOException {
         Path certificate = brokerIdentity.certificate();
 
-        assertThatIllegalArgumentException()
-                .isThrownBy(() ->
-                        MockNode.settings("n:1", identity(new IdentityFiles(certificate, nodeIdentity.key(), ""))))
-                .withMessageStartingWith("tidemarkTlsKey=" + nodeIdentity.key())
-                .withMessageContaining("does not match");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> MockNode.settings("n:1", identity(new IdentityFiles(certificate, certificate, ""))))
-                .withMessageContaining("openssl pkcs8");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> MockNode.settings("n:1", "tidemarkTlsTrust=" + brokerIdentity.key()))
-                .withMessageContaining("BEGIN CERTIFICATE");
+        assertThat(MockNode.settings("n:1", identity(new IdentityFiles(certificate, nodeIdentity.key(), "")))
+                        .problem())
+                .startsWith("tidemarkTlsKey=" + nodeIdentity.key())
+                .contains("does not match");
+        assertThat(MockNode.settings("n:1", identity(new IdentityFiles(certificate, certificate, "")))
+                        .problem())
+                .contains("openssl pkcs8");
+        assertThat(MockNode.settings("n:1", "tidemarkTlsTrust=" + brokerIdentity.key())
+                        .problem())
+                .contains("BEGIN CERTIFICATE");
+    }
+
+    @Test
+    void connectsOnlyOnceAMissingTrustFileExistsAndNoticesItsLoss() throws IOException {
+        Path late = directory.resolve("late.crt");
+        try (MockNode node = node(nodeIdentity, false)) {
+            PluginSettings settings = MockNode.settings(node.address(), "tidemarkTlsTrust=" + late);
+            try (Tidemark tidemark = new TidemarkConnection(settings, "broker-a")) {
+                assertThatIOException().isThrownBy(tidemark::describeClaim).withMessageContaining("no such file");
+
+                Files.copy(authority.certificate(), late);
+                assertThat(tidemark.describeClaim().token).isZero();
+                assertThat(settings.problem()).isEmpty();
+
+                Files.writeString(late, "");
+                assertThat(settings.problem()).contains("BEGIN CERTIFICATE");
+            }
+        }
     }
 
     private static String clientName(MockNode node) throws IOException {
