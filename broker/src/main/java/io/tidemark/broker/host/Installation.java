@@ -32,6 +32,7 @@ import io.tidemark.broker.sync.ReplicatorThreads;
 import io.tidemark.broker.sync.SystemEnvironment;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.report.HookGuard;
 import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.ReplicaReport;
@@ -41,7 +42,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -66,6 +69,7 @@ public final class Installation {
         controller.setTransactionalMessageCheckListener(listener);
 
         PluginJars.warnIfSeveral(loader, logger);
+        List<Runnable> undo = new ArrayList<>();
         boolean mayBeStrict = Boolean.getBoolean("tidemark.strict");
         try {
             Properties brokerConf = brokerConf(controller);
@@ -76,13 +80,14 @@ public final class Installation {
                 stayInactive(controller, brokerConf, logger);
             } else {
                 settings.warnings().forEach(logger::warn);
-                start(controller, settings, logger);
+                start(controller, settings, undo, logger);
             }
         } catch (IOException | RuntimeException | Error e) {
             if (mayBeStrict) {
                 logger.error("the broker does not start: " + e.getMessage(), e);
                 throw new IllegalStateException(e.getMessage(), e);
             }
+            undo.forEach(Runnable::run);
             String cause = "the plug-in cannot start, so the broker runs as a stock broker: " + e;
             logger.error(cause, e);
             showCause(controller, cause, logger);
@@ -101,7 +106,7 @@ public final class Installation {
 
     private static void showCause(BrokerController controller, String cause, PluginLog logger) {
         try {
-            RuntimeInfo.show(controller, () -> Collections.singletonMap("tidemarkCause", cause));
+            RuntimeInfo.show(controller, new HookGuard(logger), () -> Collections.singletonMap("tidemarkCause", cause));
         } catch (RuntimeException | LinkageError e) {
             logger.error("cannot add tidemarkCause to brokerStatus", e);
         }
@@ -117,7 +122,9 @@ public final class Installation {
         return PluginSettings.read(Paths.get(file.toString()));
     }
 
-    private static void start(BrokerController controller, PluginSettings settings, PluginLog logger)
+    /** @param undo gets what must run if this method fails half-way */
+    private static void start(
+            BrokerController controller, PluginSettings settings, List<Runnable> undo, PluginLog logger)
             throws IOException {
         RocketMqVersion version = RocketMqVersion.current();
         version.requireSupported();
@@ -133,9 +140,10 @@ public final class Installation {
         if (!mechanisms.defect().isEmpty()) {
             logger.warn(mechanisms.defect() + " Update the plug-in's jar");
         }
+        HookGuard hooks = new HookGuard(logger);
         // The repair comes first: it needs no Tidemark, and all other parts read the queues.
         DledgerQueues dledger = mechanisms.isOn(Mechanism.QUEUE_REPAIR)
-                ? new DledgerQueues(controller, settings.observes(), logger)
+                ? new DledgerQueues(controller, settings.observes(), hooks, logger)
                 : null;
         SettingsWatch watch = new SettingsWatch(settings, logger);
         if (settings.servers().isEmpty()) {
@@ -145,7 +153,7 @@ public final class Installation {
         ConfiguredResets resets = new ConfiguredResets(controller, logger);
         StockOffsetTable table = new StockOffsetTable(controller, resets, mode);
         RocketMqBroker broker =
-                new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis());
+                new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis(), hooks);
         if (dledger != null) {
             broker.log().withholdProofWhile(dledger::areDamaged);
         }
@@ -159,6 +167,8 @@ public final class Installation {
         }
         Replicator replicator = new Replicator(
                 broker, connections, settings.attachTimeoutMillis(), mode, new SystemEnvironment(logger), logger);
+        undo.add(replicator::abandon);
+        hooks.reportTo(replicator::failed);
         if (dledger != null) {
             dledger.recordIn(replicator::record);
         }
@@ -207,7 +217,7 @@ public final class Installation {
         });
         new RequestHooks(controller, replicator, lag, heartbeats, table, resets, sentResets, pulls, logger).install();
         new PullHook(survivors, sentResets).install(controller, replicator, logger);
-        RuntimeInfo.show(controller, () -> {
+        RuntimeInfo.show(controller, hooks, () -> {
             Map<String, String> fields = replicator.statusFields();
             fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));
             if (!watch.problem().isEmpty()) {
@@ -219,16 +229,18 @@ public final class Installation {
             survivors.install();
         }
         if (mode != Mode.OBSERVE) {
-            FollowerCopies.install(controller, broker.log());
+            FollowerCopies.install(controller, broker.log(), hooks);
         }
         table.announceSavesTo(replicator);
-        startThreads(new ReplicatorThreads(replicator, logger), member);
         if (mechanisms.isOn(Mechanism.REPORTS)) {
             new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
                     .start(replicator::isStopped);
             cluster.start(broker::isRunning, replicator::isStopped);
         }
         member.start(broker::isRunning, replicator::isStopped);
+        // Last, because these threads make the broker's own services wait for them.
+        startThreads(new ReplicatorThreads(replicator, logger), member);
+        undo.clear();
         logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes() + " strict="
                 + settings.strict() + " version="
                 + Installation.class.getPackage().getImplementationVersion() + " mechanisms=" + mechanisms);

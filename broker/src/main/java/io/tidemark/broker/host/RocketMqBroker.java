@@ -29,6 +29,7 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.OwnService;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.port.StoreFiles;
+import io.tidemark.broker.sync.report.HookGuard;
 import io.tidemark.broker.sync.table.RowNames;
 import java.io.IOException;
 import java.nio.file.Paths;
@@ -80,7 +81,8 @@ final class RocketMqBroker implements Broker {
             RocketMqVersion version,
             Mechanisms mechanisms,
             Mode mode,
-            int flushIntervalMillis)
+            int flushIntervalMillis,
+            HookGuard hooks)
             throws IOException {
         this.controller = controller;
         this.offsets = offsets;
@@ -109,19 +111,21 @@ final class RocketMqBroker implements Broker {
         this.endAtStart = dledger == null ? log.end() : -1;
         this.failedWrites = new FailedWrites(controller, log.store(), mode);
         this.catalog = new RocketMqCatalog(controller, offsets, log);
-        offsets.beforeCopies((row, positions) -> {
+        offsets.beforeCopies((row, positions) -> hooks.run("copied offsets", () -> {
             if (ownWrites.pops(RowNames.group(row))) {
                 catalog.rewindIfTopicIsMissing(row, positions);
             }
-        });
-        log.store().getDispatcherList().addLast(ownWrites);
+        }));
+        log.store()
+                .getDispatcherList()
+                .addLast(message -> hooks.run("the count of own writes", () -> ownWrites.dispatch(message)));
         ownServices.add(new TransactionChecks(offsets, log));
         if (mechanisms.isOn(Mechanism.POP_RETRIES)) {
             ownServices.addAll(PopRetries.install(controller, this, log.writeBarrier()));
         }
         Object timers = Symbol.TIMER_STORE.call(controller);
         if (timers != null && mechanisms.isOn(Mechanism.TIMERS)) {
-            ownServices.add(TimerMessages.install(timers, log, mode));
+            ownServices.add(TimerMessages.install(timers, log, mode, hooks));
         }
     }
 

@@ -13,7 +13,6 @@ import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.Role;
-import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.slave.SlaveTerm;
 import io.tidemark.broker.sync.table.AdminChanges;
@@ -53,6 +52,7 @@ public final class Replicator {
     private final Context context;
     private final AttachWait attachWait;
     private final Gate gate;
+    private final InternalErrors errors;
     private final Mode mode;
     private final StandbyJournal journal;
     /** Terms that have been replaced and must still be finished. */
@@ -71,9 +71,6 @@ public final class Replicator {
     private volatile boolean tickFailed;
 
     private volatile boolean stepFailed;
-    /** Whether RocketMQ has lacked a class or member at run time, which lasts until a restart. */
-    private volatile boolean linkFailed;
-
     // The following fields are guarded by this replicator.
     private Role role = Role.STARTING;
 
@@ -93,6 +90,7 @@ public final class Replicator {
             PluginLog logger) {
         this.context = new Context(broker, connections, attachTimeoutMillis, mode, environment, logger);
         this.mode = mode;
+        this.errors = new InternalErrors(context);
         this.attachWait = new AttachWait(context, isStrict());
         this.gate = attachWait.gate;
         this.reportedNanos = context.environment.nanos();
@@ -213,13 +211,15 @@ public final class Replicator {
         return tickFailed || stepFailed;
     }
 
-    /** Reports an internal error in a thread of the broker. */
-    public void failed(Throwable cause) {
-        if (cause instanceof LinkageError) {
-            linkFailed = true;
-        }
-        context.notices.raise(Notice.FAILED, "error=" + cause);
-        context.logger.error("internal error", cause);
+    /** Reports an internal error in a hook, which the verdict then names. */
+    public void failed(String hook, Throwable cause) {
+        errors.reportHook(hook, cause);
+    }
+
+    /** Lets all requests through for good, because the plug-in's threads could not start. */
+    public void abandon() {
+        stop();
+        tickFailed = true;
     }
 
     /** Logs an event, and schedules it for Tidemark's history. */
@@ -256,8 +256,9 @@ public final class Replicator {
             itsRole = role;
         }
         Rehearsal rehearsal = new Rehearsal(context.store.broker, term.status.skippedGroups);
-        if (hasFailed() || linkFailed) {
-            rehearsal.add(Risk.FAILED);
+        String failedHooks = errors.failedHooks();
+        if (hasFailed() || errors.linkFailed || !failedHooks.isEmpty()) {
+            rehearsal.add(Risk.FAILED, failedHooks);
         } else if (context.store.record.isFailing()) {
             rehearsal.add(Risk.UNRECORDED_SAVES);
         }
@@ -301,7 +302,7 @@ public final class Replicator {
             tickFailed = true;
             gate.update(isStrict() ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.environment.nanos());
             if (first) {
-                failed(e);
+                errors.report(e);
             }
             context.delivery.release(DelayOffsets.NONE);
         } finally {
@@ -424,7 +425,7 @@ public final class Replicator {
             return pauseMillis;
         } catch (RuntimeException | Error e) {
             stepFailed = true;
-            failed(e);
+            errors.report(e);
             return RETRY_MILLIS;
         }
     }
@@ -439,7 +440,7 @@ public final class Replicator {
         try {
             return term.follow();
         } catch (RuntimeException | Error e) {
-            failed(e);
+            errors.report(e);
             return RETRY_MILLIS;
         }
     }

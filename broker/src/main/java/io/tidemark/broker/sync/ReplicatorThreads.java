@@ -40,6 +40,7 @@ public final class ReplicatorThreads implements AutoCloseable {
             }
         });
         Thread store = start("tidemark-store", () -> repeat(replicator::recordSaves));
+        start("tidemark-standby", () -> repeat(replicator::follow));
         start("tidemark-timer", () -> {
             repeat(() -> {
                 long pauseMillis = replicator.tick();
@@ -51,7 +52,6 @@ public final class ReplicatorThreads implements AutoCloseable {
             });
             LockSupport.unpark(sync);
         });
-        start("tidemark-standby", () -> repeat(replicator::follow));
     }
 
     private Thread start(String name, Runnable work) {

@@ -5,6 +5,7 @@ import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.replica.Gap;
 import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.report.HookGuard;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Uncovered;
 import java.io.IOException;
@@ -32,7 +33,8 @@ public final class DledgerQueues {
     private long missing;
     private volatile @Nullable Throwable failure;
 
-    public DledgerQueues(BrokerController controller, boolean observes, PluginLog logger) throws IOException {
+    public DledgerQueues(BrokerController controller, boolean observes, HookGuard hooks, PluginLog logger)
+            throws IOException {
         DefaultMessageStore store = RocketMqLog.storeOf(controller);
         this.controller = controller;
         this.logger = logger;
@@ -50,6 +52,7 @@ public final class DledgerQueues {
             repairAndCheck(observes);
         }
         recordDeletions(
+                hooks,
                 RequestCode.DELETE_TOPIC_IN_BROKER,
                 RequestCode.DELETE_TOPIC_IN_BROKER_LIST,
                 RequestCode.CLEAN_UNUSED_TOPIC);
@@ -57,7 +60,7 @@ public final class DledgerQueues {
             store.addDispatcher(message -> {
                 try {
                     check.check(message);
-                } catch (RuntimeException | LinkageError e) {
+                } catch (RuntimeException | Error e) {
                     fail(e);
                 }
             });
@@ -80,7 +83,7 @@ public final class DledgerQueues {
                 }
             }
             missing = check.checkStore();
-        } catch (IOException | RuntimeException | LinkageError e) {
+        } catch (IOException | RuntimeException | Error e) {
             fail(e);
         }
     }
@@ -92,7 +95,7 @@ public final class DledgerQueues {
         }
     }
 
-    private void recordDeletions(int... codes) {
+    private void recordDeletions(HookGuard hooks, int... codes) {
         for (int code : codes) {
             StockProcessor.of(controller, code)
                     .forEach(stock -> stock.wrap((connection, request) -> {
@@ -103,7 +106,7 @@ public final class DledgerQueues {
                             return stock.processor.processRequest(connection, request);
                         } finally {
                             topics.removeIf(log.store.getConsumeQueueTable()::containsKey);
-                            log.recordDeletion(topics, logEnd);
+                            hooks.run("deleted topics", () -> log.recordDeletion(topics, logEnd));
                         }
                     }));
         }

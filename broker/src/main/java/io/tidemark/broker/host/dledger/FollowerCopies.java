@@ -6,6 +6,7 @@ import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.log.WriteBarrier;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.StockProcessor;
+import io.tidemark.broker.sync.report.HookGuard;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -13,7 +14,6 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /**
  * Leaves the revive offsets out of the table that DLedger's followers copy, unless this member leads a majority. Otherwise they may have
@@ -42,7 +42,7 @@ public final class FollowerCopies {
     }
 
     /** Does nothing without DLedger. */
-    public static void install(BrokerController controller, RocketMqLog log) {
+    public static void install(BrokerController controller, RocketMqLog log, HookGuard hooks) {
         Object state = log.dledgerState();
         if (state == null) {
             return;
@@ -50,13 +50,7 @@ public final class FollowerCopies {
 
         FollowerCopies copies = new FollowerCopies(() -> Symbol.LEADS.isTrue(state), log.writeBarrier(), MAJORITY_WAIT);
         for (StockProcessor stock : StockProcessor.of(controller, GET_ALL_CONSUMER_OFFSET)) {
-            stock.wrap((connection, request) -> {
-                RemotingCommand response = stock.processor.processRequest(connection, request);
-                if (response != null && response.getBody() != null) {
-                    response.setBody(copies.safeCopy(response.getBody()));
-                }
-                return response;
-            });
+            stock.edit(hooks, response -> response.setBody(copies.safeCopy(response.getBody())));
         }
     }
 

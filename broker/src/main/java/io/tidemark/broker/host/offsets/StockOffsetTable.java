@@ -89,7 +89,7 @@ public final class StockOffsetTable implements BrokerOffsets {
                     beforeWrite.run();
                     return rows;
                 } catch (RuntimeException | Error e) {
-                    replicator.failed(e);
+                    replicator.failed("saves of offsets", e);
                     return table;
                 }
             });

@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.rocketmq.store.CommitLogDispatcher;
 import org.apache.rocketmq.store.DispatchRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Finds in a slave's log what its master's own services have written since the slave last copied their progress. A stock slave would write
  * those messages again. The cursors cannot tell their number, because most of the work between two cursors writes nothing. Thread-safe.
  */
-public final class OwnWrites implements CommitLogDispatcher {
+public final class OwnWrites {
     private static final String HALF_TOPIC = "RMQ_SYS_TRANS_HALF_TOPIC";
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long POPS_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -58,8 +57,7 @@ public final class OwnWrites implements CommitLogDispatcher {
         this.broker = broker;
     }
 
-    /** Runs for each message, on the thread that builds the queues, so it must neither block nor throw. */
-    @Override
+    /** Runs for each message, on the thread that builds the queues, so it must not block. */
     public void dispatch(DispatchRequest message) {
         String topic = message.getTopic();
         String id = message.getUniqKey();

@@ -2,6 +2,7 @@ package io.tidemark.broker.host.progress;
 
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.report.HookGuard;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("serial") // it is never serialized
 final class TimerDeliveries extends LinkedBlockingDeque<TimerRequest> {
+    private static final String HOOK = "due timers";
+
     private final Mode mode;
+    private final HookGuard hooks;
     private final BooleanSupplier delivers;
     private final Consumer<TimerRequest> onSkipped;
 
@@ -31,9 +35,11 @@ final class TimerDeliveries extends LinkedBlockingDeque<TimerRequest> {
     private volatile boolean held;
 
     /** @param delivers whether RocketMQ stores copies at the moment. If not, its threads must be able to reject the requests */
-    TimerDeliveries(int capacity, Mode mode, BooleanSupplier delivers, Consumer<TimerRequest> onSkipped) {
+    TimerDeliveries(
+            int capacity, Mode mode, BooleanSupplier delivers, Consumer<TimerRequest> onSkipped, HookGuard hooks) {
         super(capacity);
         this.mode = mode;
+        this.hooks = hooks;
         this.delivers = delivers;
         this.onSkipped = onSkipped;
     }
@@ -42,29 +48,32 @@ final class TimerDeliveries extends LinkedBlockingDeque<TimerRequest> {
     public @Nullable TimerRequest poll(long timeout, TimeUnit unit) throws InterruptedException {
         if (held) {
             // Waiting inside the queue would let the first requests after a promotion through.
-            TimerRequest rejected = delivers.getAsBoolean() ? null : poll();
+            TimerRequest rejected = hooks.holds(HOOK, delivers) ? null : poll();
             if (rejected == null) {
                 unit.sleep(timeout);
             }
             return rejected;
         }
         TimerRequest request = super.poll(timeout, unit);
-        if (request == null) {
-            return null;
+        if (request == null || !hooks.holds(HOOK, () -> skips(request))) {
+            return request;
         }
+        request.idempotentRelease(true);
+        return null;
+    }
+
+    private boolean skips(TimerRequest request) {
         if (mode != Mode.OBSERVE && isStale(request)) {
-            request.idempotentRelease(true);
-            return null;
+            return true;
         }
         Cursor past = new Cursor(request.getDelayTime() + 1, request.getOffsetPy() + 1);
         pass(past);
         // A message that is due beyond the wheel is stored again, at a time that each broker chooses for itself.
         if ((request.getMagic() & TimerMessageStore.MAGIC_ROLL) != 0 || !delivered.covers(past)) {
-            return request;
+            return false;
         }
         onSkipped.accept(request);
-        request.idempotentRelease(true);
-        return null;
+        return true;
     }
 
     /**

@@ -5,6 +5,7 @@ import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.OwnService;
+import io.tidemark.broker.sync.report.HookGuard;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import org.apache.rocketmq.store.MessageStore;
@@ -28,25 +29,27 @@ public final class TimerMessages implements OwnService {
     private final TimerDeliveries deliveries;
     private volatile boolean holds;
 
-    private TimerMessages(TimerMessageStore timers, MessageStore store, Mode mode) {
+    private TimerMessages(TimerMessageStore timers, MessageStore store, Mode mode, HookGuard hooks) {
         this.timers = timers;
         this.saved = (TimerCheckpoint) Symbol.TIMER_CHECKPOINT.get(timers);
         this.store = store;
 
         int capacity = ((BlockingQueue<?>) Symbol.DUE_TIMERS.get(timers)).remainingCapacity();
-        this.deliveries = new TimerDeliveries(capacity, mode, this::delivers, this::uncount);
+        this.deliveries = new TimerDeliveries(capacity, mode, this::delivers, this::uncount, hooks);
     }
 
     /** Replaces the queue of a {@code TimerMessageStore} that has not started, and adds a {@link TimerRewind}. */
-    public static OwnService install(Object timers, RocketMqLog log, Mode mode) {
-        TimerMessages service = new TimerMessages((TimerMessageStore) timers, log.store(), mode);
+    public static OwnService install(Object timers, RocketMqLog log, Mode mode, HookGuard hooks) {
+        TimerMessages service = new TimerMessages((TimerMessageStore) timers, log.store(), mode, hooks);
         Symbol.DUE_TIMERS.set(timers, service.deliveries);
         if (mode != Mode.OBSERVE) {
             TimerRewind rewind = new TimerRewind(
                     () -> log.queueEnd(TimerMessageStore.TIMER_TOPIC, 0),
                     service.timers::getQueueOffset,
                     offset -> Symbol.TIMER_READ_OFFSET.set(timers, offset));
-            log.store().getDispatcherList().addFirst(rewind);
+            log.store()
+                    .getDispatcherList()
+                    .addFirst(message -> hooks.run("the rewind of timers", () -> rewind.dispatch(message)));
         }
         return service;
     }

@@ -76,7 +76,7 @@ public final class Exchange {
             if (processing) {
                 throw e;
             }
-            replicator.failed(e);
+            replicator.failed("requests with code " + request.getCode(), e);
             if (replicator.isStrict()) {
                 throw e;
             }

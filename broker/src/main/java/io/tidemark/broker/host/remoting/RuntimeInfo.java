@@ -2,12 +2,12 @@ package io.tidemark.broker.host.remoting;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.broker.sync.report.HookGuard;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import org.jspecify.annotations.Nullable;
 
 /** Adds the plug-in's fields to the response that {@code mqadmin brokerStatus} prints. */
 public final class RuntimeInfo {
@@ -15,23 +15,19 @@ public final class RuntimeInfo {
 
     private RuntimeInfo() {}
 
-    public static void show(BrokerController controller, Supplier<Map<String, String>> fields) {
+    public static void show(BrokerController controller, HookGuard hooks, Supplier<Map<String, String>> fields) {
         for (StockProcessor stock : StockProcessor.of(controller, REQUEST_CODE)) {
-            stock.wrap(
-                    (connection, request) -> with(fields.get(), stock.processor.processRequest(connection, request)));
+            stock.edit(hooks, response -> add(fields.get(), response));
         }
     }
 
     /** Adds fields to a response, whose body is {@code {"table":{"name":"value",...}}}. */
-    static @Nullable RemotingCommand with(Map<String, String> fields, @Nullable RemotingCommand response) {
-        if (response != null && Exchange.succeeded(response) && response.getBody() != null) {
-            StringBuilder start = new StringBuilder("\"table\":{");
-            fields.forEach((name, value) -> start.append('"' + name + "\":\"" + escape(value) + "\","));
-            String body = new String(response.getBody(), UTF_8);
-            response.setBody(body.replaceFirst("\"table\":\\{", Matcher.quoteReplacement(start.toString()))
-                    .getBytes(UTF_8));
-        }
-        return response;
+    static void add(Map<String, String> fields, RemotingCommand response) {
+        StringBuilder start = new StringBuilder("\"table\":{");
+        fields.forEach((name, value) -> start.append('"' + name + "\":\"" + escape(value) + "\","));
+        String body = new String(response.getBody(), UTF_8);
+        response.setBody(body.replaceFirst("\"table\":\\{", Matcher.quoteReplacement(start.toString()))
+                .getBytes(UTF_8));
     }
 
     private static String escape(String value) {

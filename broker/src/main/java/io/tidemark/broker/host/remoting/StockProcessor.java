@@ -2,9 +2,11 @@ package io.tidemark.broker.host.remoting;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.sync.report.HookGuard;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
@@ -43,6 +45,17 @@ public final class StockProcessor {
         RemotingServer fastServer = (RemotingServer) Symbol.SECOND_PORT.get(controller);
         return Arrays.asList(
                 new StockProcessor(controller.getRemotingServer(), code), new StockProcessor(fastServer, code));
+    }
+
+    /** Lets a hook edit each response that has a body. */
+    public void edit(HookGuard hooks, Consumer<RemotingCommand> editor) {
+        wrap((connection, request) -> {
+            RemotingCommand response = processor.processRequest(connection, request);
+            if (response != null && Exchange.succeeded(response) && response.getBody() != null) {
+                hooks.run("requests with code " + code, () -> editor.accept(response));
+            }
+            return response;
+        });
     }
 
     /** Sends the requests to a wrapper from now on, on the same executor. */

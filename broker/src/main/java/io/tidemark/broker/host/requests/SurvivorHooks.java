@@ -109,7 +109,7 @@ public final class SurvivorHooks {
                 survivors.tick();
                 saved.record(replicator.token() != 0, System.nanoTime());
             } catch (RuntimeException | Error e) {
-                replicator.failed(e);
+                replicator.failed("surviving consumers", e);
                 pauseMillis = RETRY_MILLIS;
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));

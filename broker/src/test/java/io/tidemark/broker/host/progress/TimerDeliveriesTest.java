@@ -5,8 +5,10 @@ import static org.apache.rocketmq.store.timer.TimerMessageStore.MAGIC_DEFAULT;
 import static org.apache.rocketmq.store.timer.TimerMessageStore.MAGIC_ROLL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.RecordedLog;
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.report.HookGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -22,7 +24,8 @@ class TimerDeliveriesTest {
     private final List<TimerRequest> skipped = new ArrayList<>();
     private final CountDownLatch done = new CountDownLatch(1);
     private boolean delivers = true;
-    private final TimerDeliveries queue = new TimerDeliveries(8, Mode.FULL, () -> delivers, skipped::add);
+    private final TimerDeliveries queue =
+            new TimerDeliveries(8, Mode.FULL, () -> delivers, skipped::add, new HookGuard(new RecordedLog()));
 
     private TimerRequest add(long dueMillis, long position, int magic) {
         TimerRequest request = new TimerRequest(position, 100, dueMillis, 0, magic);
@@ -67,7 +70,8 @@ class TimerDeliveriesTest {
     })
     void theFullModeCompletesARequestThatHasNoTimerMessage(Mode mode, String topic, boolean isCompleted)
             throws InterruptedException {
-        TimerDeliveries deliveries = new TimerDeliveries(8, mode, () -> true, skipped::add);
+        TimerDeliveries deliveries =
+                new TimerDeliveries(8, mode, () -> true, skipped::add, new HookGuard(new RecordedLog()));
         MessageExt message = new MessageExt();
         message.setTopic(topic);
         TimerRequest request = new TimerRequest(1, 100, 1, 0, MAGIC_DEFAULT, message);

@@ -15,7 +15,7 @@ class RuntimeInfoTest {
         RemotingCommand response = RemotingCommand.createResponseCommand(Exchange.SUCCESS, null);
         response.setBody("{\"table\":{\"a\":\"1\"}}".getBytes(UTF_8));
 
-        RuntimeInfo.with(Map.of("tidemarkCause", "C:\\key\n\"$1\""), response);
+        RuntimeInfo.add(Map.of("tidemarkCause", "C:\\key\n\"$1\""), response);
 
         assertThat(RemotingSerializable.decode(response.getBody(), KVTable.class)
                         .getTable())
