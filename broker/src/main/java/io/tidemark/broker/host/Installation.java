@@ -155,7 +155,7 @@ public final class Installation {
         RocketMqBroker broker =
                 new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis(), hooks);
         if (dledger != null) {
-            broker.log().withholdProofWhile(dledger::areDamaged);
+            broker.log().withholdProofWhile(dledger::proveNothing);
         }
         Path store = Paths.get(controller.getMessageStoreConfig().getStorePathRootDir());
         ClusterGuard guard = new ClusterGuard(

@@ -33,14 +33,17 @@ public enum Gap {
             "A crash can drop messages from a DLedger replica's queues, and the plug-in does not repair queues in RocksDB.",
             "Use the default queue files, or check the verdict after each crash."),
     REUSED_OFFSETS(
-            "A DLedger leader has given new messages offsets that were in use, so this replica cannot deliver them.",
-            "Repair damaged replicas, delete a topic on all replicas, and send those messages again."),
+            "A DLedger leader has given new messages offsets that were in use, so this replica cannot deliver them. That leader was damaged, or a topic or group was deleted only there.",
+            "Let the consumers catch up. Then repair the damaged replica, or delete the topic on all replicas and create it again."),
     LOCAL_PROXY(
             "A proxy in local mode bypasses the plug-in, so its consumers can repeat or skip messages just after a takeover.",
             "Run the proxy in cluster mode."),
     SLAVE_READS(
             "With slaveReadEnable, a consumer that survives an election can skip messages as on stock, if a slave follows the new master.",
             "Set allAckInSyncStateSet=true or slaveReadEnable=false."),
+    REMOTE_ESCAPE(
+            "With enableRemoteEscape, a returning master can repeat the delayed messages that its acting slave has delivered.",
+            "Keep consumers idempotent, or set enableRemoteEscape=false so that those messages wait for the master."),
     DELAY_OFFSETS(
             "Before RocketMQ 4.9.4, and above delay level 40, delayed messages and retries can repeat as on stock.",
             "Use RocketMQ 4.9.4 or newer, with at most 40 delay levels."),

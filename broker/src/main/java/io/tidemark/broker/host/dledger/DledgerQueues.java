@@ -19,8 +19,6 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.store.DefaultMessageStore;
-import org.apache.rocketmq.store.logfile.MappedFile;
-import org.apache.rocketmq.store.timer.TimerMessageStore;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the {@link QueueRepair} and the {@link QueueCheck} in a broker, and reports their results. Needs RocketMQ 5.2.0. Thread-safe. */
@@ -69,17 +67,13 @@ public final class DledgerQueues {
 
     private void repairAndCheck(boolean observes) {
         try {
-            saved = observes ? 0 : new QueueRepair(log).run();
-            if (saved > 0) {
+            QueueRepair repair = new QueueRepair(log);
+            if (!observes && repair.isNeeded()) {
+                saved = repair.run();
                 // These services have lowered their offsets to the short queues, and would deliver messages twice.
                 controller.getScheduleMessageService().load();
-                TimerMessageStore timers = controller.getTimerMessageStore();
-                if (timers != null) {
-                    // Its recovery expects the files as they are after a load, and finds their end itself.
-                    List<MappedFile> files =
-                            timers.getTimerLog().getMappedFileQueue().getMappedFiles();
-                    files.forEach(file -> file.setWrotePosition(file.getFileSize()));
-                    timers.recover();
+                if (controller.getTimerMessageStore() != null) {
+                    TimerOffset.restore(controller.getTimerMessageStore(), log);
                 }
             }
             missing = check.checkStore();
@@ -124,13 +118,23 @@ public final class DledgerQueues {
         }
     }
 
-    public boolean areDamaged() {
+    /** Whether another replica's progress may stand for messages that these queues lack. */
+    public boolean proveNothing() {
+        return areDamaged() || check.hasJustDroppedRetry();
+    }
+
+    private boolean areDamaged() {
         return failure != null || !check.damagedTopics().isEmpty();
     }
 
+    /** Must be called by one thread, and only while the broker runs. */
     public Forecast amend(Forecast forecast) {
+        log.recordCheck(!areDamaged() && check.topicsWithReusedOffsets().isEmpty());
         if (!areDamaged()) {
-            return forecast;
+            Uncovered reuse = Gap.REUSED_OFFSETS.found();
+            return check.hasJustDroppedRetry()
+                    ? forecast.unprotected(reuse.kind, reuse.description, reuse.remedy)
+                    : forecast;
         }
         return forecast.unprotected(
                 "damaged-queues",

@@ -4,12 +4,15 @@ import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.replica.LineFile;
 import java.io.File;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
@@ -25,17 +28,27 @@ final class DledgerStore {
     final DefaultMessageStore store;
     final boolean usesRocksDb;
     final boolean beganWithoutQueues;
+    final boolean hasCrashed;
+
+    /** Whether the previous process had found the queues intact, and has stopped cleanly. */
+    final boolean wasIntact;
 
     /** The end of the log at each topic's last deletion. The topic table cannot tell a deleted topic from one not copied yet. */
     private final Map<String, Long> deletions = new ConcurrentHashMap<>();
 
     private final LineFile deletionFile;
+    private final LineFile checkFile;
+    private boolean isRecordedAsIntact;
 
     DledgerStore(DefaultMessageStore store, Consumer<String> warnings) {
         this.store = store;
         this.usesRocksDb = store.getMessageStoreConfig().isEnableRocksDBStore()
                 || Symbol.DOUBLE_QUEUES.isTrue(store.getMessageStoreConfig());
         this.beganWithoutQueues = Arrays.equals(file("consumequeue").list(), new String[0]);
+        this.hasCrashed = file("abort").exists();
+        this.checkFile =
+                new LineFile(file("tidemark.checked").toPath(), "the start reads the log's last files", warnings);
+        this.wasIntact = !hasCrashed && !beganWithoutQueues && checkFile.read(1).equals(lastStart());
         this.deletionFile = new LineFile(file("tidemark.deleted").toPath(), "deleted messages can return", warnings);
         for (String line : deletionFile.read(Integer.MAX_VALUE)) {
             String[] fields = line.split(" ", -1);
@@ -47,6 +60,29 @@ final class DledgerStore {
 
     File file(String name) {
         return new File(store.getMessageStoreConfig().getStorePathRootDir(), name);
+    }
+
+    /** RocketMQ writes this file at each start, after the plug-in's installation. Its time thus also shows a start without the jar. */
+    private List<String> lastStart() {
+        return Collections.singletonList("lock=" + file("lock").lastModified());
+    }
+
+    synchronized void recordCheck(boolean isIntact) {
+        if (isIntact != isRecordedAsIntact) {
+            isRecordedAsIntact = isIntact;
+            checkFile.write(isIntact ? lastStart() : Collections.emptyList());
+        }
+    }
+
+    /** Forgets the deletion of each topic that has no queue, and returns those topics. */
+    synchronized Set<String> undeleteUnusedTopics() {
+        Set<String> unused = new HashSet<>(deletions.keySet());
+        queues().stream()
+                .filter(queue -> queue.getMaxOffsetInQueue() > 0)
+                .forEach(queue -> unused.remove(queue.getTopic()));
+        deletions.keySet().removeAll(unused);
+        recordDeletion(Collections.emptySet(), 0);
+        return unused;
     }
 
     synchronized void recordDeletion(Set<String> topics, long logEnd) {
@@ -89,6 +125,12 @@ final class DledgerStore {
         return topic == null ? null : topic.get(message.getQueueId());
     }
 
+    /** RocketMQ stores a message with either of these flags under the offset 0, and gives it no entry. */
+    static boolean isQueued(DispatchRequest message) {
+        int type = MessageSysFlag.getTransactionValue(message.getSysFlag());
+        return type != MessageSysFlag.TRANSACTION_PREPARED_TYPE && type != MessageSysFlag.TRANSACTION_ROLLBACK_TYPE;
+    }
+
     /** Returns an entry, or null. A queue that begins late has placeholders before its first entry. */
     static @Nullable CqUnit entry(@Nullable ConsumeQueueInterface queue, long offset) {
         CqUnit entry = queue == null || offset < 0 || offset >= queue.getMaxOffsetInQueue() ? null : queue.get(offset);
@@ -109,7 +151,7 @@ final class DledgerStore {
             }
             // Only the buffer's size includes DLedger's header. A size of 0 ends a file.
             int size = Math.max(message.getBufferSize(), message.getMsgSize());
-            if (size > 0 && position >= deletedBefore(message.getTopic())) {
+            if (size > 0 && isQueued(message) && position >= deletedBefore(message.getTopic())) {
                 reader.accept(message);
             }
             position = size > 0 ? position + size : store.getCommitLog().rollNextFile(position);

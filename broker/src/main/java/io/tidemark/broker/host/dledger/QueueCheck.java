@@ -20,12 +20,17 @@ final class QueueCheck {
     /** A start checks the log files that have these last bytes. DLedger's own recovery has just read them. */
     private static final long RECENT_BYTES = 256L << 20;
 
+    /** Over twice the time between a follower's copies of the offsets. */
+    private static final long COPY_MILLIS = 30_000;
+
     private final DledgerStore log;
     private final Predicate<String> topics;
 
     // By topic, the log position of the last such message.
     private final Map<String, Long> missing = new ConcurrentHashMap<>();
     private final Map<String, Long> reused = new ConcurrentHashMap<>();
+
+    private volatile long retryDroppedMillis;
 
     /** @param topics whether the broker has a topic */
     QueueCheck(DledgerStore log, Predicate<String> topics) {
@@ -47,6 +52,9 @@ final class QueueCheck {
                 missing.merge(queue.getTopic(), last.getPos(), Math::max);
             }
         }
+        if (log.wasIntact) {
+            return 0;
+        }
         long from = log.store.getConfirmOffset() - RECENT_BYTES;
         int fileBytes = log.store.getMessageStoreConfig().getMappedFileSizeCommitLog();
         long[] count = {0};
@@ -61,13 +69,18 @@ final class QueueCheck {
         long offset = message.getConsumeQueueOffset();
         CqUnit entry = DledgerStore.entry(queue, offset);
         if ((entry != null && entry.getPos() == position)
+                || !DledgerStore.isQueued(message)
                 || (queue != null && !hasStoredOffsets(queue))
                 || wasDeleted(message, queue)) {
             return false;
         }
-        boolean isReused = entry != null
-                && entry.getPos() < position
-                && RocketMqLog.storedOffset(log.store, entry.getPos()) == offset;
+        long holder =
+                entry != null && entry.getPos() < position ? RocketMqLog.storedOffset(log.store, entry.getPos()) : -1;
+        // RocketMQ appends a message with the offset 0 to any queue, where it takes a later message's place.
+        boolean isReused = holder == offset || holder == 0;
+        if (isReused && message.getTopic().startsWith("%")) {
+            retryDroppedMillis = message.getStoreTimestamp();
+        }
         (isReused ? reused : missing).merge(message.getTopic(), position, Math::max);
         return !isReused;
     }
@@ -89,6 +102,11 @@ final class QueueCheck {
         return first != null
                 && first.getPos() > message.getCommitLogOffset()
                 && RocketMqLog.storedOffset(log.store, first.getPos()) == 0;
+    }
+
+    /** Whether the queues lack a retry or dead letter whose original a stock follower would still deliver again. */
+    boolean hasJustDroppedRetry() {
+        return System.currentTimeMillis() - retryDroppedMillis < COPY_MILLIS;
     }
 
     /** Returns the topics with messages that a repair would bring back. */

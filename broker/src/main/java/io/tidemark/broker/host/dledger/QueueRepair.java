@@ -3,6 +3,7 @@ package io.tidemark.broker.host.dledger;
 import io.tidemark.broker.host.release.Symbol;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.rocketmq.store.DispatchRequest;
@@ -20,25 +21,36 @@ import org.apache.rocketmq.store.queue.CqUnit;
  */
 final class QueueRepair {
     private final DledgerStore log;
-    private final boolean hasCrashed;
+    private final boolean rebuilds;
     private final Set<ConsumeQueueInterface> emptied = new HashSet<>();
     private long indexed;
 
     QueueRepair(DledgerStore log) {
         this.log = log;
-        this.hasCrashed = log.file("abort").exists();
+        // RocketMQ's own rebuild would prefer a deleted topic's messages to its successor's, and schedule timer
+        // messages twice.
+        this.rebuilds =
+                log.beganWithoutQueues && log.store.getMessageStoreConfig().isRecheckReputOffsetFromCq();
     }
 
-    /** Repairs a store that has crashed, or whose queues an operator rebuilds. Returns the number of messages that it indexed. */
+    /** Whether the store has crashed, or an operator rebuilds its queues. */
+    boolean isNeeded() {
+        return !log.usesRocksDb && (log.hasCrashed || rebuilds);
+    }
+
+    /** Repairs a store that needs it. Returns the number of messages that it indexed. */
     long run() throws IOException {
-        // RocketMQ's own rebuild would bring back deleted topics, and schedule timer messages twice.
-        boolean rebuilds =
-                log.beganWithoutQueues && log.store.getMessageStoreConfig().isRecheckReputOffsetFromCq();
-        if (log.usesRocksDb || !(hasCrashed || rebuilds)) {
-            return 0;
-        }
         long end = log.queues().stream().mapToLong(this::trim).max().orElse(0);
         log.read(end, this::index);
+        // The rebuild may be meant to rescue a topic that was deleted by mistake.
+        Set<String> rescued = rebuilds ? log.undeleteUnusedTopics() : Collections.emptySet();
+        if (!rescued.isEmpty()) {
+            log.read(0, message -> {
+                if (rescued.contains(message.getTopic())) {
+                    index(message);
+                }
+            });
+        }
         for (ConsumeQueueInterface queue : log.queues()) {
             eraseCutEntries(queue);
         }
@@ -76,7 +88,7 @@ final class QueueRepair {
 
     private void index(DispatchRequest message) {
         ConsumeQueueInterface queue = log.queueOf(message);
-        if (hasCrashed && message.getConsumeQueueOffset() == 0 && queue != null && emptied.contains(queue)) {
+        if (log.hasCrashed && message.getConsumeQueueOffset() == 0 && queue != null && emptied.contains(queue)) {
             // The topic may have been deleted and created again while the broker ran without the plug-in.
             indexed -= queue.getMessageTotalInQueue();
             queue.destroy();

@@ -42,7 +42,8 @@ public final class TimerMessages implements OwnService {
     public static OwnService install(Object timers, RocketMqLog log, Mode mode, HookGuard hooks) {
         TimerMessages service = new TimerMessages((TimerMessageStore) timers, log.store(), mode, hooks);
         Symbol.DUE_TIMERS.set(timers, service.deliveries);
-        if (mode != Mode.OBSERVE) {
+        // DLedger never truncates what a running broker has indexed.
+        if (mode != Mode.OBSERVE && log.dledgerState() == null) {
             TimerRewind rewind = new TimerRewind(
                     () -> log.queueEnd(TimerMessageStore.TIMER_TOPIC, 0),
                     service.timers::getQueueOffset,

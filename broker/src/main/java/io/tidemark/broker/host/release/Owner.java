@@ -46,6 +46,7 @@ enum Owner {
     CONSUME_MODE("protocol.body.SetMessageRequestModeRequestBody"),
     LONG_POLLS("broker.longpolling.PullRequestHoldService"),
     POP("broker.processor.PopMessageProcessor"),
+    POP_POLLS("broker.longpolling.PopLongPollingService"),
     ACKS("broker.processor.AckMessageProcessor"),
     REVIVE("broker.processor.PopReviveService"),
     BRIDGE("broker.failover.EscapeBridge"),

@@ -87,6 +87,8 @@ public enum Symbol {
     ERASE_RESET(OFFSETS, Owner.OFFSET_MANAGER, "queryThenEraseResetOffset(String, String, Integer)", "5.1.0"),
     CLEAR_PULL_OFFSETS(OFFSETS, Owner.OFFSET_MANAGER, "clearPullOffset(String, String)", "5.3.3"),
     WAKE_POP(OFFSETS, Owner.POP, "notifyLongPollingRequestIfNeed(String, String, int)", "5.1.0"),
+    POP_POLLS(OFFSETS, Owner.POP, "popLongPollingService", "5.1.1"),
+    WOKEN_POPS(OFFSETS, Owner.POP_POLLS, "processor", "5.1.1"),
     GROUP_TYPE(OFFSETS, Owner.CONNECTED_GROUP, "getConsumeType()"),
 
     // What else progress stands for.
@@ -122,6 +124,7 @@ public enum Symbol {
     LOCK_FILE(QUEUE_REPAIR, Owner.STORE, "lockFile"),
     QUEUE_FILES(QUEUE_REPAIR, Owner.QUEUE, "mappedFileQueue"),
     INDEXED_END(QUEUE_REPAIR, Owner.QUEUE_STORE, "getMaxPhyOffsetInConsumeQueue()"),
+    TIMER_DONE_OFFSET(QUEUE_REPAIR, Owner.TIMER_STORE, "commitQueueOffset"),
     DOUBLE_QUEUES(QUEUE_REPAIR, Owner.STORE_CONFIG, "isRocksdbCQDoubleWriteEnable()", "5.3.1"),
 
     LONG_POLLS(SURVIVORS, Owner.LONG_POLLS, "pullRequestTable"),
@@ -173,6 +176,7 @@ public enum Symbol {
     LIGHT_OFFSETS(REPORTS, Owner.LIGHT_OFFSET_MANAGER, "getLmqOffsetTable()", "4.9.3"),
     ROCKSDB_TRANSACTIONS(REPORTS, Owner.STORE_CONFIG, "isTransRocksDBEnable()", "5.4.0"),
     ALL_REPLICAS_ACKNOWLEDGE(REPORTS, Owner.STORE_CONFIG, "isAllAckInSyncStateSet()", "5.0.0"),
+    REMOTE_ESCAPE(REPORTS, Owner.BROKER_CONFIG, "isEnableRemoteEscape()", "5.0.0"),
     OUTER_API(REPORTS, Owner.BROKER, "getBrokerOuterAPI()"),
     NAME_SERVER_CLIENT(REPORTS, Owner.OUTER_API, "remotingClient"),
     CLUSTERS(REPORTS, Owner.CLUSTER, "getClusterAddrTable()");

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Set;
 import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -145,6 +148,79 @@ class DledgerQueuesTest {
 
         assertThat(replica.repair()).isEqualTo(remaining).isBetween(150L, 250L);
         assertThat(replica.bodies("orders")).isEqualTo(orders.subList(300 - remaining, 300));
+    }
+
+    @Test
+    void aRebuildRescuesADeletedTopicUnlessItHasNewMessages() throws Exception {
+        replica.send("again", 0, 5);
+        replica.store.deleteTopics(Set.of("orders", "again"));
+        replica.log.recordDeletion(Set.of("orders", "again"), replica.store.getConfirmOffset());
+        List<String> again = replica.send("again", 0, 2);
+        UtilAll.deleteFile(replica.log.file("consumequeue"));
+        replica = replica.restart();
+        replica.store.getMessageStoreConfig().setRecheckReputOffsetFromCq(true);
+
+        replica.repair();
+        replica = replica.crash();
+        replica.repair();
+
+        assertThat(replica.bodies("orders")).isEqualTo(orders);
+        assertThat(replica.bodies("again")).isEqualTo(again);
+    }
+
+    @Test
+    void onlyACleanStopOfAnIntactReplicaSparesTheNextStartItsScan() throws Exception {
+        replica.log.recordCheck(true);
+        assertThat(reopened().wasIntact).isTrue();
+
+        replica.log.recordCheck(false);
+        assertThat(reopened().wasIntact).isFalse();
+
+        replica.log.recordCheck(true);
+        Path abort = Files.createFile(replica.log.file("abort").toPath());
+        assertThat(reopened().wasIntact).isFalse();
+
+        Files.delete(abort);
+        Files.setLastModifiedTime(replica.log.file("lock").toPath(), FileTime.fromMillis(1_000));
+        assertThat(reopened().wasIntact).as("after a start without the jar").isFalse();
+    }
+
+    private DledgerStore reopened() {
+        return new DledgerStore(replica.store, Assertions::fail);
+    }
+
+    @Test
+    void aMessageWithThePreparedFlagIsNeitherMissingNorTheStartOfANewTopic() throws Exception {
+        replica.store.addDispatcher(replica.check::check);
+        replica.send("retries", 0, 3);
+        replica.flags = MessageSysFlag.TRANSACTION_PREPARED_TYPE;
+        replica.send("retries", 0, 1);
+        replica.flags = 0;
+        replica.send("retries", 3, 3);
+        assertThat(replica.check.topicsWithReusedOffsets()).isEmpty();
+
+        replica = replica.crash();
+        replica.repair();
+
+        assertThat(replica.bodies("retries")).hasSize(6);
+        assertThat(replica.check.checkStore()).isZero();
+    }
+
+    @Test
+    void aTopicThatWasCreatedAgainOnlyOnTheLeaderIsNoDamage() throws Exception {
+        replica.store.addDispatcher(replica.check::check);
+        replica.storeMillis = System.currentTimeMillis();
+        replica.send("again", 0, 30);
+
+        replica.send("again", 0, 50);
+
+        assertThat(replica.check.damagedTopics()).isEmpty();
+        assertThat(replica.check.topicsWithReusedOffsets()).containsExactly("again");
+        assertThat(replica.check.hasJustDroppedRetry()).isFalse();
+
+        replica.send("%RETRY%billing", 0, 3);
+        replica.send("%RETRY%billing", 0, 2);
+        assertThat(replica.check.hasJustDroppedRetry()).isTrue();
     }
 
     @Test

@@ -38,6 +38,10 @@ final class DledgerReplica {
     final DledgerStore log;
     final QueueCheck check;
 
+    // Of the following messages.
+    int flags;
+    long storeMillis = 1;
+
     private final Path directory;
     private final DLedgerServer server;
     private final DLedgerMmapFileStore ledger;
@@ -87,7 +91,8 @@ final class DledgerReplica {
         message.setBodyCRC(UtilAll.crc32(message.getBody()));
         message.setBornHost(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
         message.setStoreHost(message.getBornHost());
-        message.setStoreTimestamp(1);
+        message.setStoreTimestamp(storeMillis);
+        message.setSysFlag(flags);
         DLedgerEntry entry = new DLedgerEntry();
         entry.setBody(MessageDecoder.encode(message, false));
         return ledger.appendAsLeader(entry).getPos();
@@ -145,7 +150,8 @@ final class DledgerReplica {
     }
 
     long repair() throws Exception {
-        return new QueueRepair(log).run();
+        QueueRepair repair = new QueueRepair(log);
+        return repair.isNeeded() ? repair.run() : 0;
     }
 
     List<String> bodies(String topic) {
