@@ -60,7 +60,11 @@ public final class StockProcessor {
 
     /** Sends the requests to a wrapper from now on, on the same executor. */
     public void wrap(Wrapper wrapper) {
-        NettyRequestProcessor wrapped = new NettyRequestProcessor() {
+        server.registerProcessor(code, wrapped(wrapper), executor);
+    }
+
+    public NettyRequestProcessor wrapped(Wrapper wrapper) {
+        return new NettyRequestProcessor() {
             @Override
             public @Nullable RemotingCommand processRequest(ChannelHandlerContext connection, RemotingCommand request)
                     throws Exception {
@@ -72,6 +76,5 @@ public final class StockProcessor {
                 return processor.rejectRequest();
             }
         };
-        server.registerProcessor(code, wrapped, executor);
     }
 }

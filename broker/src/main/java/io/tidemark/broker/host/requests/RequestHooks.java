@@ -79,10 +79,17 @@ public final class RequestHooks {
         handlers().forEach((code, handler) -> {
             for (StockProcessor stock : StockProcessor.of(controller, code)) {
                 if (!stock.isFallback || code != POP_MESSAGE) {
-                    registrations.add(() -> wrap(stock, handler));
+                    registrations.add(() -> stock.wrap(wrapper(stock, handler)));
                 }
             }
         });
+        Object polls = Symbol.POP_POLLS.call(Symbol.POP_PROCESSOR.call(controller));
+        if (polls != null) {
+            // A POP request that has waited for a message resumes here, and not at its port.
+            StockProcessor stock = StockProcessor.of(controller, POP_MESSAGE).get(0);
+            Symbol.WOKEN_POPS.set(
+                    polls, stock.wrapped(wrapper(stock, woken -> rejectsPops() ? notMaster() : woken.process())));
+        }
         registrations.forEach(Runnable::run);
     }
 
@@ -115,9 +122,9 @@ public final class RequestHooks {
         return handlers;
     }
 
-    private void wrap(StockProcessor stock, Exchange.Handler handler) {
-        stock.wrap((connection, request) ->
-                new Exchange(connection, request, stock.processor, stock.executor, replicator, logger).handle(handler));
+    private StockProcessor.Wrapper wrapper(StockProcessor stock, Exchange.Handler handler) {
+        return (connection, request) ->
+                new Exchange(connection, request, stock.processor, stock.executor, replicator, logger).handle(handler);
     }
 
     private @Nullable RemotingCommand query(Exchange exchange) throws Exception {
@@ -143,10 +150,8 @@ public final class RequestHooks {
         }
         lag.touch(row);
         Exchange.Handler serve = same -> {
-            if (!replicator.observes() && followsElectedMaster()) {
-                return RemotingCommand.createResponseCommand(
-                        Exchange.SYSTEM_ERROR,
-                        "this broker is now a slave, and cannot store acknowledgements; POP from the new master");
+            if (rejectsPops()) {
+                return notMaster();
             }
             replicator.beforePop(row);
             RemotingCommand response = exchange.process();
@@ -160,10 +165,17 @@ public final class RequestHooks {
         return replicator.delay(exchange.delayed(serve, reject)) ? null : serve.handle(exchange);
     }
 
+    private static RemotingCommand notMaster() {
+        return RemotingCommand.createResponseCommand(
+                Exchange.SYSTEM_ERROR,
+                "this broker is now a slave, and cannot store acknowledgements; POP from the new master");
+    }
+
     /** Consumers send POP requests to a deposed master until they refresh their routes. Each message from there would come again. */
     @SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger
-    private boolean followsElectedMaster() {
-        return controller.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
+    private boolean rejectsPops() {
+        return !replicator.observes()
+                && controller.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
                 && !Symbol.SLAVE_MAY_ACT.isTrue(controller.getBrokerConfig())
                 && (Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig())
                         || controller.getMessageStoreConfig().isEnableDLegerCommitLog());
