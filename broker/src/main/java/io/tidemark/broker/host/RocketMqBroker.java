@@ -298,6 +298,11 @@ final class RocketMqBroker implements Broker {
     }
 
     @Override
+    public boolean deliversWhileActing() {
+        return slaveMayAct && Symbol.REMOTE_ESCAPE.isTrue(controller.getBrokerConfig());
+    }
+
+    @Override
     public boolean endsLongPolls() {
         return endsLongPolls;
     }

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.broker.BrokerController;
@@ -39,6 +40,9 @@ public final class RocketMqCatalog implements Catalog {
 
     /** Null on a slave. What a master gets later does not count, because it may have dropped checkpoints by then. */
     private volatile @Nullable Names atPromotion;
+
+    /** When this broker was last found to have all topics; null if never. */
+    private volatile @Nullable Long completeNanos;
 
     private final class Names {
         final Set<String> topics = new HashSet<>(
@@ -94,6 +98,21 @@ public final class RocketMqCatalog implements Catalog {
                 .filter(row -> (lacksModes || !names.include(row.key())) && isAhead(row))
                 .map(Row::key)
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    public String missingTopic(Collection<Row> rows) {
+        for (Row row : rows) {
+            String topic = RowNames.topic(row.key());
+            if (!topic.startsWith("%") && !log.hasTopic(topic) && isAhead(row)) {
+                Long complete = completeNanos;
+                boolean mayBeNew = complete != null
+                        && System.nanoTime() - complete < TimeUnit.MILLISECONDS.toNanos(NEW_TOPIC_MILLIS);
+                return mayBeNew ? "" : topic;
+            }
+        }
+        completeNanos = System.nanoTime();
+        return "";
     }
 
     /**

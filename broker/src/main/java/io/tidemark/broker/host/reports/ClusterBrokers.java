@@ -6,19 +6,19 @@ import io.tidemark.broker.sync.port.PluginLog;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 
-/** Asks the name server for the brokers of this broker's RocketMQ cluster. It has a thread of its own, because that can block. */
+/** Asks each name server for the brokers of this broker's RocketMQ cluster. It has a thread of its own, because that can block. */
 public final class ClusterBrokers {
     private static final int GET_BROKER_CLUSTER_INFO = 106;
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -30,6 +30,8 @@ public final class ClusterBrokers {
     private volatile List<String> others = Collections.emptyList();
 
     /** Accessed only by the thread tidemark-cluster. */
+    private final Map<String, Collection<?>> byNameServer = new HashMap<>();
+
     private boolean isFailing;
 
     public ClusterBrokers(BrokerController controller, PluginLog logger) {
@@ -37,7 +39,7 @@ public final class ClusterBrokers {
         this.logger = logger;
     }
 
-    /** Returns the names of the other brokers in the name server's last response, in order. Thread-safe. */
+    /** Returns the names of the other brokers in the name servers' last responses, in order. Thread-safe. */
     public List<String> others() {
         return others;
     }
@@ -61,29 +63,42 @@ public final class ClusterBrokers {
     }
 
     private void refresh() {
-        try {
-            RemotingClient client = (RemotingClient) Symbol.NAME_SERVER_CLIENT.get(Symbol.OUTER_API.get(controller));
-            RemotingCommand response = client.invokeSync(
-                    null, RemotingCommand.createRequestCommand(GET_BROKER_CLUSTER_INFO, null), TIMEOUT_MILLIS);
-            if (!Exchange.succeeded(response)) {
-                throw new IOException("the name server responded with " + response);
+        RemotingClient client = (RemotingClient) Symbol.NAME_SERVER_CLIENT.get(Symbol.OUTER_API.get(controller));
+        List<String> listed = client.getNameServerAddressList();
+        List<String> addresses = listed == null ? Collections.emptyList() : listed;
+        boolean wasFailing = isFailing;
+        isFailing = false;
+        for (String address : addresses) {
+            try {
+                byNameServer.put(address, ask(client, address));
+            } catch (Exception | LinkageError e) {
+                if (!wasFailing) {
+                    logger.warn("cannot ask the name server " + address
+                            + " for this cluster's brokers, so 'tidemark brokers"
+                            + " check' may miss those without the plug-in; retrying: " + e);
+                }
+                isFailing = true;
             }
-            Object info = RemotingSerializable.decode(response.getBody(), Symbol.CLUSTERS.owner());
-            Collection<?> names = (Collection<?>) ((Map<?, ?>) Symbol.CLUSTERS.get(info))
-                    .get(controller.getBrokerConfig().getBrokerClusterName());
-            others = (names == null ? Stream.empty() : names.stream())
-                    .filter(name -> !name.equals(controller.getBrokerConfig().getBrokerName()))
-                    .map(name -> name.toString().trim())
-                    .sorted()
-                    .collect(Collectors.toList());
-            isFailing = false;
-        } catch (Exception | LinkageError e) {
-            if (!isFailing) {
-                logger.warn(
-                        "cannot ask the name server for this cluster's brokers, so 'tidemark brokers check' may miss those"
-                                + " without the plug-in; retrying: " + e);
-            }
-            isFailing = true;
         }
+        byNameServer.keySet().retainAll(addresses);
+        others = byNameServer.values().stream()
+                .flatMap(names -> names.stream().map(name -> name.toString().trim()))
+                .filter(name -> !name.equals(
+                        controller.getBrokerConfig().getBrokerName().trim()))
+                .distinct()
+                .sorted()
+                .collect(Collectors.toList());
+    }
+
+    private Collection<?> ask(RemotingClient client, String address) throws Exception {
+        RemotingCommand response = client.invokeSync(
+                address, RemotingCommand.createRequestCommand(GET_BROKER_CLUSTER_INFO, null), TIMEOUT_MILLIS);
+        if (!Exchange.succeeded(response)) {
+            throw new IOException("it responded with " + response);
+        }
+        Object info = RemotingSerializable.decode(response.getBody(), Symbol.CLUSTERS.owner());
+        Object names = ((Map<?, ?>) Symbol.CLUSTERS.get(info))
+                .get(controller.getBrokerConfig().getBrokerClusterName());
+        return names == null ? Collections.emptyList() : (Collection<?>) names;
     }
 }

@@ -123,6 +123,9 @@ public final class RocketMqCoverage implements Coverage {
                 && !Symbol.ALL_REPLICAS_ACKNOWLEDGE.isTrue(controller.getMessageStoreConfig())) {
             found.add(Gap.SLAVE_READS.found());
         }
+        if (broker.deliversWhileActing()) {
+            found.add(Gap.REMOTE_ESCAPE.found());
+        }
         int levelsCovered = version.restartsQueues() ? 0 : DELAY_LEVELS_MAX; // both end with 4.9.3
         if (broker.delayLevels().offsets().entrySet().stream()
                 .anyMatch(level -> level.getKey() > levelsCovered && level.getValue() > 0)) {

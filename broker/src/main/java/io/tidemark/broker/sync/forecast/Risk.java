@@ -49,7 +49,7 @@ public enum Risk {
             "Set popConsumerKVServiceEnable=false, and restart the master."),
     UNCOPIED(
             "The slave has not copied a topic, group or consume mode that Tidemark's offsets depend on",
-            "This ends within a minute. If it lasts, check the slave's copies in its log, or delete the offsets of a deleted group."),
+            "This ends within a minute. If it lasts, check the slave's copies in its log, which the master's ACL may reject, or delete the offsets of a deleted group."),
     REPLACED_FILE(
             "The broker's own offsets were edited, or were written or copied without the plug-in",
             "Check that the master is attached. A slave then recovers within a minute."),

@@ -58,6 +58,13 @@ final class Takeover {
         } else if (!recorded) {
             delays.countAvoided(taken(evidence, merge, hasTaken, late || delays.wasLate()));
         }
+        Claim previous = succession.previous;
+        if (previous != null && previous.acting && store.broker.deliversWhileActing()) {
+            notices.record(
+                    "remote-escape",
+                    "may repeat the delayed messages that its acting slave has delivered (slave=" + previous.owner
+                            + ")");
+        }
         recorded = true;
         standby = null;
         succession.hasAttached = true;

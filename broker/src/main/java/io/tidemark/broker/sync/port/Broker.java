@@ -60,6 +60,11 @@ public interface Broker {
     /** Whether POP keeps its records of unacknowledged messages outside the log, or has done so since the start. */
     boolean hasLocalPopRecords();
 
+    /** Whether an acting slave of this broker delivers its delayed messages to other brokers. */
+    default boolean deliversWhileActing() {
+        return false;
+    }
+
     /** Whether the broker ends its long polls when it is deposed. */
     default boolean endsLongPolls() {
         return false;

@@ -20,6 +20,11 @@ public interface Catalog {
         return Collections.emptySet();
     }
 
+    /** Returns a topic that groups read, and that this slave has lacked since its start or for longer than a copy takes, or "". */
+    default String missingTopic(Collection<Row> rows) {
+        return "";
+    }
+
     /**
      * Creates the missing topics to which another master has moved these rows' messages.
      *

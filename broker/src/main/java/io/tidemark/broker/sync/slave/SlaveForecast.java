@@ -41,6 +41,11 @@ final class SlaveForecast {
                 Witness witness = newest.epoch == 0 ? new Witness() : standby.witness;
                 Evidence evidence =
                         store.evidence(state.claim, store.mark.read(), store.log.end(), state.rows.values());
+                rehearsal.judge(evidence);
+                String missing = store.broker.catalog().missingTopic(state.rows.values());
+                if (!missing.isEmpty()) {
+                    rehearsal.add(Risk.UNCOPIED, missing);
+                }
                 rehearsal.compare(evidence, witness, store::ownOffset, state.rows.values());
                 rehearsal.countOwnWrites(evidence);
                 standby.unprovenRows()
