@@ -514,6 +514,10 @@
                 <version>${maven-surefire-plugin.version}</version>
                 <configuration>
                     <trimStackTrace>false</trimStackTrace>
+                    <systemPropertyVariables>
+                        <!-- The rules need the supertypes of the classes that we use, but not the types of their members. -->
+                        <archunit.import.dependencyResolutionProcess.maxIterationsForGenericSignatureTypes>1</archunit.import.dependencyResolutionProcess.maxIterationsForGenericSignatureTypes>
+                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>

@@ -374,21 +374,6 @@ tests:
         eval_time: 15m
         exp_samples: []
 
-  - name: one backup at hour 1; the node restarts at 3, is gone from 5, and supplies another at 28
-    interval: 1h
-    input_series:
-      - series: 'tidemark_backup_timestamp_seconds{job="tidemark", namespace="a", instance="n1"}'
-        values: '0 3600 3600 0 0 _x23 100800'
-      - series: 'tidemark_backup_timestamp_seconds{job="tidemark-without-backups", namespace="a", instance="n1"}'
-        values: '0x28'
-    promql_expr_test:
-      - {expr: 'ALERTS{alertname="TidemarkBackupOld"}', eval_time: 26h, exp_samples: []}
-      - expr: 'count by (job) (ALERTS{alertname="TidemarkBackupOld", alertstate="firing"})'
-        eval_time: 27h
-        exp_samples:
-          - {labels: '{job="tidemark"}', value: 1}
-      - {expr: 'ALERTS{alertname="TidemarkBackupOld"}', eval_time: 28h, exp_samples: []}
-
   - name: one of two leaders is down from 5, and returns as a follower at 10
     interval: 1m
     input_series:

@@ -43,7 +43,9 @@ class MonitoringFilesTest {
     private static final Path DOCUMENT = Path.of("..", "docs", "reference", "metrics.md");
 
     private static final Path RUNBOOKS = Path.of("..", "docs", "operating", "alerts.md");
-    private static final Path MISSING_DATA = Path.of("src", "test", "resources", "alerts-missing-data-test.yml");
+    private static final List<Path> MISSING_DATA = List.of(
+            Path.of("src/test/resources/alerts-missing-data-test.yml"),
+            Path.of("src/test/resources/alerts-missing-backup-test.yml"));
 
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
     private static final Pattern ALERT_SECTION = Pattern.compile("^## (Tidemark\\w+)$", Pattern.MULTILINE);
@@ -189,7 +191,7 @@ class MonitoringFilesTest {
 
     @Test
     void everyAlertIsTestedWithMissingData() throws IOException {
-        assertThat(Files.readString(MISSING_DATA))
+        assertThat(Files.readString(MISSING_DATA.get(0)) + Files.readString(MISSING_DATA.get(1)))
                 .contains(found(ALERT, Files.readString(MONITORING.resolve("alerts.yml"))));
     }
 
@@ -199,13 +201,16 @@ class MonitoringFilesTest {
     void noAlertEndsBecauseDataIsMissing(String namespace, @TempDir Path directory) throws Exception {
         assumePromtool();
         Files.copy(MONITORING.resolve("alerts.yml"), directory.resolve("alerts.yml"));
-        Files.writeString(
-                directory.resolve("test.yml"),
-                Files.readString(MISSING_DATA)
-                        .replace("../../../../conf/monitoring/", "")
-                        .replace(", namespace=\"a\"", namespace));
+        for (Path cases : MISSING_DATA) {
+            Files.writeString(
+                    directory.resolve("test.yml"),
+                    Files.readString(cases)
+                            .replace("../../../../conf/monitoring/", "")
+                            .replace(", namespace=\"a\"", namespace));
 
-        assertThat(promtool(directory, List.of("test", "rules", "test.yml"))).contains("SUCCESS");
+            assertThat(promtool(directory, List.of("test", "rules", "test.yml")))
+                    .contains("SUCCESS");
+        }
     }
 
     @ParameterizedTest
