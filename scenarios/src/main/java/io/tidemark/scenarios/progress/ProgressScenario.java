@@ -67,6 +67,7 @@ public final class ProgressScenario implements Scenario {
                 new FailedTransfers(),
                 new FullDisk(),
                 new StaleTimer(),
+                WaitingPop.scenario(),
                 new TimerFailBack(Distribution.V5_1),
                 new TimerFailBack(Distribution.V5_5_1),
                 new SitePowerCut()));

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
-/** One side's three DLedger members with a log of several files, and the numbered messages sent to them. Owned by one thread. */
+/** One side's DLedger members with a log of several files, and the numbered messages sent to them. Owned by one thread. */
 final class DLedgerGroup {
     final ReplicaSet replicas;
     final List<Broker> members;
@@ -46,9 +46,13 @@ final class DLedgerGroup {
 
     /** Starts the members, and creates the side's topic. */
     DLedgerGroup(Side side, Distribution release, Consumer<List<Broker>> configure) throws IOException {
+        this(side, release, 3, configure);
+    }
+
+    DLedgerGroup(Side side, Distribution release, int size, Consumer<List<Broker>> configure) throws IOException {
         this.side = side;
         this.release = release;
-        Replication replication = new Replication.DLedger(release);
+        Replication replication = new Replication.DLedger(release, Intervals.SHORT, size);
         // These scenarios are not about the time of a load.
         side.setForPlugin("tidemarkAttachTimeoutMillis", 20_000);
         members = replication.installMembers(side);

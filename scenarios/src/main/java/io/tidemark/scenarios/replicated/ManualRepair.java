@@ -97,7 +97,7 @@ record ManualRepair(Distribution release, boolean usesRocksDb) implements Scenar
         return before;
     }
 
-    private static void repair(Broker member) throws IOException, InterruptedException {
+    static void repair(Broker member) throws IOException, InterruptedException {
         List<String> blocks = BLOCK.matcher(Files.readString(Machine.tree().resolve(PAGE)))
                 .results()
                 .map(block -> block.group(1))

@@ -3,6 +3,7 @@ package io.tidemark.scenarios.replicated;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.traffic.Workload;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The list of the scenarios with replicated brokers. */
@@ -11,7 +12,7 @@ public final class ReplicatedScenarios {
 
     /** Returns the scenarios in the order in which they run. */
     public static List<Scenario> all() {
-        return List.of(
+        List<Scenario> all = new ArrayList<>(List.of(
                 new ControllerSwitchOver(Workload.PLAIN),
                 new MasterReturn(false),
                 new MasterReturn(true),
@@ -21,6 +22,8 @@ public final class ReplicatedScenarios {
                 new CrashedMember(Distribution.V4_9),
                 new CrashedMember(Distribution.V5_3),
                 new CrashedMember(Distribution.V5_5_1),
+                new CrashAmidTimers(true),
+                new CrashAmidTimers(false),
                 new DamagedLeader(Distribution.V5_3),
                 new DamagedLeader(Distribution.V5_5_1),
                 new ManualRepair(Distribution.V5_3, false),
@@ -29,7 +32,9 @@ public final class ReplicatedScenarios {
                 new LaggingSlave(LaggingSlave.Variant.MANUAL),
                 new LaggingSlave(LaggingSlave.Variant.GROWN),
                 new LaggingSlave(LaggingSlave.Variant.DETACHED),
-                new SwitchOverDuringOutage());
+                new SwitchOverDuringOutage()));
+        all.addAll(OddQueues.all());
+        return all;
     }
 
     /** Returns the switch-overs with delayed messages, which {@link #all} does not include. */

@@ -171,15 +171,20 @@ public sealed interface Replication {
         }
     }
 
-    /** Three members that replicate the log with Raft. */
-    record DLedger(Distribution release, Intervals intervals) implements Replication {
+    /** Members that replicate the log with Raft, by default three. */
+    record DLedger(Distribution release, Intervals intervals, int size) implements Replication {
+
+        public DLedger(Distribution release, Intervals intervals) {
+            this(release, intervals, 3);
+        }
+
         public DLedger(Distribution release) {
             this(release, Intervals.SHORT);
         }
 
         @Override
         public List<Broker> installMembers(Side side) throws IOException {
-            List<Broker> members = install(side, release, intervals, 3);
+            List<Broker> members = install(side, release, intervals, size);
             StringJoiner peers = new StringJoiner(";");
             for (int i = 0; i < members.size(); i++) {
                 members.get(i).set("dLegerSelfId", "n" + i);

@@ -187,6 +187,11 @@ public final class BrokerAdmin {
     /** Sends one message to a queue. {@code properties} are those of RocketMQ's {@code MessageConst}. */
     public void send(String topic, int queueId, Map<String, String> properties, byte[] body) throws IOException {
         boolean half = properties.containsKey(MessageConst.PROPERTY_TRANSACTION_PREPARED);
+        send(topic, queueId, properties, body, half ? MessageSysFlag.TRANSACTION_PREPARED_TYPE : 0);
+    }
+
+    public void send(String topic, int queueId, Map<String, String> properties, byte[] body, int flags)
+            throws IOException {
         Map<String, ?> fields = Map.of(
                 "producerGroup",
                 "administrator",
@@ -199,7 +204,7 @@ public final class BrokerAdmin {
                 "queueId",
                 queueId,
                 "sysFlag",
-                half ? MessageSysFlag.TRANSACTION_PREPARED_TYPE : 0,
+                flags,
                 "bornTimestamp",
                 System.currentTimeMillis(),
                 "flag",
@@ -285,6 +290,16 @@ public final class BrokerAdmin {
 
     /** Sends one POP for all queues, and returns its messages. A new group starts at the first message. */
     public List<MessageExt> pop(String topic, String group, Duration invisible) throws IOException {
+        RemotingCommand response = sendPop(topic, group, invisible, Duration.ZERO);
+        return switch (response.getCode()) {
+            case ResponseCode.SUCCESS -> MessageDecoder.decodes(ByteBuffer.wrap(response.getBody()));
+            case ResponseCode.PULL_NOT_FOUND, ResponseCode.POLLING_TIMEOUT -> List.of();
+            default -> throw new IOException("a POP from " + address + " failed: " + response);
+        };
+    }
+
+    /** Sends a POP request that waits for a message, and returns the response whatever its code. */
+    public RemotingCommand sendPop(String topic, String group, Duration invisible, Duration wait) throws IOException {
         Map<String, ?> fields = Map.of(
                 "consumerGroup",
                 group,
@@ -297,19 +312,14 @@ public final class BrokerAdmin {
                 "invisibleTime",
                 invisible.toMillis(),
                 "pollTime",
-                0,
+                wait.toMillis(),
                 "bornTime",
                 System.currentTimeMillis(),
                 "initMode",
                 ConsumeInitMode.MIN,
                 "order",
                 false);
-        RemotingCommand response = remoting.send(address, RequestCode.POP_MESSAGE, fields, null);
-        return switch (response.getCode()) {
-            case ResponseCode.SUCCESS -> MessageDecoder.decodes(ByteBuffer.wrap(response.getBody()));
-            case ResponseCode.PULL_NOT_FOUND, ResponseCode.POLLING_TIMEOUT -> List.of();
-            default -> throw new IOException("a POP from " + address + " failed: " + response);
-        };
+        return remoting.send(address, RequestCode.POP_MESSAGE, fields, null);
     }
 
     /** Changes a setting of the running broker, as {@code mqadmin updateBrokerConfig} does. */

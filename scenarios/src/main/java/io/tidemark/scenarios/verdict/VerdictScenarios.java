@@ -6,6 +6,7 @@ import io.tidemark.scenarios.duplicates.LiveFigure;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Workload;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The list of the scenarios that show that {@code tidemark brokers check} is right. */
@@ -15,7 +16,7 @@ public final class VerdictScenarios {
 
     /** Returns the scenarios in the order in which they run. */
     public static List<Scenario> all() {
-        return List.of(
+        List<Scenario> all = new ArrayList<>(List.of(
                 new SlaveMistakes(
                         "verdict-mistakes",
                         List.of(
@@ -28,6 +29,9 @@ public final class VerdictScenarios {
                 new UncoveredGroups("exceptions-controller", true),
                 new UncoveredGroups("exceptions-4.9.7", false),
                 new UncoveredSettings(),
+                new UnusableSettings(),
+                new PlantedFailures(false),
+                new PlantedFailures(true),
                 new Releases(),
                 new RenamedMembers(),
                 new LiveFigure(Failure.CONTROLLER),
@@ -37,6 +41,8 @@ public final class VerdictScenarios {
                 new GainFigure("gain-pop", Workload.PLAIN, Protocol.POP, false),
                 new GainFigure("gain-delayed", Workload.DELAYED, Protocol.PULL, false),
                 new GainFigure("gain-timer", Workload.TIMER, Protocol.PULL, false),
-                new GainFigure("gain-checked", Workload.CHECKED, Protocol.PULL, false));
+                new GainFigure("gain-checked", Workload.CHECKED, Protocol.PULL, false)));
+        all.addAll(HiddenRisks.all());
+        return all;
     }
 }
