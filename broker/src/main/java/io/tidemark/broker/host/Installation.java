@@ -231,6 +231,7 @@ public final class Installation {
         if (mode != Mode.OBSERVE) {
             FollowerCopies.install(controller, broker.log(), hooks);
         }
+        broker.log().store().getDispatcherList().addLast(message -> hooks.run("the role", replicator::checkRole));
         table.announceSavesTo(replicator);
         if (mechanisms.isOn(Mechanism.REPORTS)) {
             new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
@@ -239,7 +240,10 @@ public final class Installation {
         }
         member.start(broker::isRunning, replicator::isStopped);
         // Last, because these threads make the broker's own services wait for them.
-        startThreads(new ReplicatorThreads(replicator, logger), member);
+        startThreads(
+                new ReplicatorThreads(replicator, logger),
+                survivors == null ? () -> {} : () -> hooks.run("surviving consumers", survivors::tick),
+                member);
         undo.clear();
         logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes() + " strict="
                 + settings.strict() + " version="
@@ -247,14 +251,14 @@ public final class Installation {
     }
 
     /** The JVM waits for the last writes. A broker that is removed from a container leaves no hook behind. */
-    private static void startThreads(ReplicatorThreads threads, ReplicaReporter member) {
+    private static void startThreads(ReplicatorThreads threads, Runnable onTick, ReplicaReporter member) {
         Runnable shutdown = () -> {
             threads.close();
             member.awaitGoodbye();
         };
         Thread hook = new Thread(shutdown, "tidemark-shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
-        threads.start(() -> {
+        threads.start(onTick, () -> {
             member.awaitGoodbye();
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);

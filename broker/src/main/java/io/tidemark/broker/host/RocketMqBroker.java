@@ -70,7 +70,7 @@ final class RocketMqBroker implements Broker {
     private final @Nullable Rejoin rejoin;
 
     private volatile boolean hasLocalPopRecords;
-    private boolean hasStarted;
+    private volatile boolean hasStarted;
 
     /** The end of the log before the ports opened; -1 once the log may have changed since, other than by this master. */
     private long endAtStart;
@@ -135,7 +135,11 @@ final class RocketMqBroker implements Broker {
 
     @Override
     public Role role() {
+        hasStarted = hasStarted || running.get();
         Role role = readRole();
+        if (role.equals(Role.SLAVE) || role.isActing()) {
+            endAtStart = -1;
+        }
         failedWrites.follow(role);
         ownWrites.follow(role);
         catalog.follow(role);
@@ -148,17 +152,20 @@ final class RocketMqBroker implements Broker {
         return role;
     }
 
+    @Override
+    public boolean hasRole(Role role) {
+        return role.equals(readRole());
+    }
+
     private Role readRole() {
         if (!running.get()) {
             // A container also shuts a broker down after a failed start.
             return hasStarted || Symbol.SHUT_DOWN.isTrue(controller) ? Role.STOPPED : Role.STARTING;
         }
-        hasStarted = true;
         if (Symbol.ISOLATED.isTrue(controller)) {
             return Role.STARTING;
         }
         if (hasSlaveRole()) {
-            endAtStart = -1;
             boolean acting = slaveMayAct && !controllerMode && dledger == null && controller.isScheduleServiceStart();
             return acting ? Role.ACTING_MASTER : Role.SLAVE;
         }

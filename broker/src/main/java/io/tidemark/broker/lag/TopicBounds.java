@@ -1,7 +1,8 @@
 package io.tidemark.broker.lag;
 
 import io.tidemark.broker.wire.QueueReport;
-import java.util.SortedMap;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** The bounds of one topic's queues. Each is read once per pass, however many groups consume it. */
@@ -10,7 +11,7 @@ final class TopicBounds {
     private final String topic;
     private final int readable;
     private final int writable;
-    private final SortedMap<Integer, Queue> read = new TreeMap<>();
+    private final Map<Integer, Queue> read = new HashMap<>();
 
     /** A queue that holds the messages from {@link #start} to before {@link #end}. */
     static final class Queue {
@@ -52,7 +53,7 @@ final class TopicBounds {
 
     void addTo(QueueReport report) {
         if (report.topic(topic, read.size(), readable)) {
-            read.forEach((queueId, queue) -> report.queue(queueId, queue.start, queue.end));
+            new TreeMap<>(read).forEach((queueId, queue) -> report.queue(queueId, queue.start, queue.end));
         }
     }
 }

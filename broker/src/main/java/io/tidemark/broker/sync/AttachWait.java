@@ -17,6 +17,8 @@ final class AttachWait {
     /** A longer gap between two checks is a pause of this process, in which nothing could load. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     final Gate gate;
     private final Context context;
     private final boolean strict;
@@ -40,6 +42,11 @@ final class AttachWait {
     /** Whether the broker serves offsets. */
     boolean isOver() {
         return over;
+    }
+
+    /** Whether the role is so old that the broker's services have started, and that no late copy of offsets can arrive. */
+    boolean isSettled(long nanos) {
+        return over && !role.equals(Role.STARTING) && nanos - roleNanos >= SETTLE_NANOS;
     }
 
     void restart(Role next) {

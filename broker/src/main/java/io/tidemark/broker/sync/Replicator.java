@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,11 @@ public final class Replicator {
 
     private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    final Sleeper ticking = new Sleeper();
+    final Sleeper stepping = new Sleeper();
+    final Sleeper following = new Sleeper();
+    final Sleeper recording = new Sleeper();
+
     private final Context context;
     private final AttachWait attachWait;
     private final Gate gate;
@@ -64,6 +70,9 @@ public final class Replicator {
     private volatile boolean started;
 
     private volatile boolean stopped;
+
+    /** Whether the role is polled only rarely, so that {@link #checkRole} must notice its change. */
+    private volatile boolean settled;
     /** A new mark follows each save, so that a slave can tell a master's running table from one that was loaded without the plug-in. */
     private volatile boolean justSaved;
 
@@ -72,7 +81,7 @@ public final class Replicator {
 
     private volatile boolean stepFailed;
     // The following fields are guarded by this replicator.
-    private Role role = Role.STARTING;
+    private volatile Role role = Role.STARTING;
 
     private long markedNanos;
 
@@ -110,7 +119,12 @@ public final class Replicator {
     /** Like {@link #delay}, for a query of one position. A slave also delays the query while it asks Tidemark. */
     public boolean delayQuery(String row, int queueId, DelayedRequest request) {
         Predicate<Runnable> work = observes() || hasFailed() ? null : term.workBefore(row, queueId);
-        return work == null ? delay(request) : gate.delayFor(work, request, context.environment.nanos());
+        if (work == null) {
+            return delay(request);
+        }
+        boolean isDelayed = gate.delayFor(work, request, context.environment.nanos());
+        wakeStep();
+        return isDelayed;
     }
 
     /** Returns the offset that a query gets in place of the one in the broker's table, or null. */
@@ -155,6 +169,9 @@ public final class Replicator {
         boolean unconfirmed = observes() && state == Status.State.SLAVE;
         if (state != Status.State.DETACHED && state != Status.State.FENCED && !unconfirmed) {
             context.inbox.commits.add(row, queueId, listener, context.environment.nanos());
+            if (listener != null) {
+                wakeStep();
+            }
         } else if (listener != null) {
             listener.notDurable("the broker's Tidemark plug-in is " + state);
         }
@@ -171,6 +188,14 @@ public final class Replicator {
     /** Reports that a commit has lowered an offset, as it does when a consumer carries out a reset. */
     public void movedBack(String row) {
         term.renewStamps(Stamps.bucketsOf(Collections.singleton(row)));
+        wakeStep();
+    }
+
+    /** A term that waits to retry keeps its pause. */
+    private void wakeStep() {
+        if (term.status.cause.isEmpty() && !stepFailed) {
+            stepping.wake();
+        }
     }
 
     /** Reports that a request has deleted a topic, and its rows if it had any. Waits for the disk. */
@@ -292,8 +317,15 @@ public final class Replicator {
         return hasFailed() ? Status.State.DETACHED : term.status.state;
     }
 
+    /** Follows a change of role at once. Must precede each request and each step, and follow each new message. */
+    public void checkRole() {
+        if (settled && !context.store.broker.hasRole(role)) {
+            tick();
+        }
+    }
+
     /** Follows the role, advances the mark and ends timeouts. Never waits. Returns the next pause in milliseconds. */
-    public long tick() {
+    public synchronized long tick() {
         try {
             followRole(context.store.broker.role());
             tickFailed = false;
@@ -306,12 +338,13 @@ public final class Replicator {
             }
             context.delivery.release(DelayOffsets.NONE);
         } finally {
+            settled = !tickFailed && !stopped && attachWait.isSettled(context.environment.nanos());
             context.inbox.commits.expire(context.environment.nanos());
         }
-        return tickFailed ? 10 * POLL_MILLIS : POLL_MILLIS;
+        return tickFailed || settled ? Term.IDLE_MILLIS : POLL_MILLIS;
     }
 
-    private synchronized void followRole(Role now) {
+    private void followRole(Role now) {
         if (stopped || now.equals(Role.STOPPED)) {
             stop();
             return;
@@ -372,6 +405,11 @@ public final class Replicator {
                             : new SlaveTerm(context, standby, journal));
         }
         role = now;
+        wakeAll();
+    }
+
+    private void wakeAll() {
+        Stream.of(ticking, stepping, following, recording).forEach(Sleeper::wake);
     }
 
     private void replaceTerm(Term next) {
@@ -418,6 +456,7 @@ public final class Replicator {
     /** Runs the current term, which may wait for Tidemark or the disk. Returns the next pause in milliseconds. */
     public long step() {
         try {
+            checkRole();
             Term current = term;
             finishEnded();
             long pauseMillis = current.equals(term) ? current.step() : POLL_MILLIS;
@@ -428,11 +467,6 @@ public final class Replicator {
             errors.report(e);
             return RETRY_MILLIS;
         }
-    }
-
-    /** Whether the role has changed since the last {@link #step} began, so that the pause after that step is void. */
-    boolean hasEndedTerm() {
-        return !ended.isEmpty();
     }
 
     /** Keeps a slave's standby up to date, and may wait for Tidemark. Returns the next pause in milliseconds. */
@@ -455,7 +489,7 @@ public final class Replicator {
                         && context.store.broker.files().isLocked())) {
             context.store.record.update();
         }
-        return isSettled ? 10 * POLL_MILLIS : POLL_MILLIS;
+        return isSettled || settled ? Term.IDLE_MILLIS : POLL_MILLIS;
     }
 
     /**
@@ -487,6 +521,7 @@ public final class Replicator {
                 // The next start may lack the plug-in, whatever the broker was doing.
                 context.store.mark.set(TableState.STOPPED);
             }
+            wakeAll();
         }
     }
 

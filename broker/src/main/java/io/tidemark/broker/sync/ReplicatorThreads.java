@@ -3,7 +3,6 @@ package io.tidemark.broker.sync;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,44 +25,38 @@ public final class ReplicatorThreads implements AutoCloseable {
     /**
      * Starts the threads. They do nothing until the broker has started, and end when it stops.
      *
+     * @param onTick shares the timer, so it must neither wait nor throw
      * @param onFinished runs once the remaining changes have been sent
      */
-    public void start(Runnable onFinished) {
+    public void start(Runnable onTick, Runnable onFinished) {
         // Must never be interrupted, because that would close the broker's files that it flushes.
-        Thread sync = start("tidemark-sync", () -> {
+        start("tidemark-sync", () -> {
             try {
-                repeat(replicator::step);
+                repeat(replicator::step, replicator.stepping);
                 replicator.finish();
             } finally {
                 finished.countDown();
                 onFinished.run();
             }
         });
-        Thread store = start("tidemark-store", () -> repeat(replicator::recordSaves));
-        start("tidemark-standby", () -> repeat(replicator::follow));
-        start("tidemark-timer", () -> {
-            repeat(() -> {
-                long pauseMillis = replicator.tick();
-                if (replicator.hasEndedTerm()) {
-                    LockSupport.unpark(sync);
-                    LockSupport.unpark(store);
-                }
-                return pauseMillis;
-            });
-            LockSupport.unpark(sync);
-        });
+        start("tidemark-store", () -> repeat(replicator::recordSaves, replicator.recording));
+        start("tidemark-standby", () -> repeat(replicator::follow, replicator.following));
+        LongSupplier tick = () -> {
+            onTick.run();
+            return replicator.tick();
+        };
+        start("tidemark-timer", () -> repeat(tick, replicator.ticking));
     }
 
-    private Thread start(String name, Runnable work) {
+    private void start(String name, Runnable work) {
         Thread thread = new Thread(work, name);
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((dead, cause) -> logger.error(name + " failed", cause));
         thread.start();
-        return thread;
     }
 
     /** The replicator handles its own errors, but logging one can fail too, as when the JVM is out of memory. */
-    private void repeat(LongSupplier work) {
+    private void repeat(LongSupplier work, Sleeper sleeper) {
         Throwable unreported = null;
         while (!replicator.isStopped()) {
             long pauseMillis = POLL_MILLIS;
@@ -76,7 +69,7 @@ public final class ReplicatorThreads implements AutoCloseable {
             } catch (RuntimeException | Error e) {
                 unreported = e;
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+            sleeper.sleep(pauseMillis);
         }
     }
 

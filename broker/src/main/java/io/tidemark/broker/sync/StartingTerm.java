@@ -45,7 +45,7 @@ final class StartingTerm extends Term {
             Standby read = Prefetch.read(context);
             standby = read == null ? standby : read;
         }
-        return 10 * IDLE_MILLIS;
+        return IDLE_MILLIS;
     }
 
     @Override

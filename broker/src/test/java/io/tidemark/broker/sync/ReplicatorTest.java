@@ -34,7 +34,7 @@ class ReplicatorTest {
                 log);
         ReplicatorThreads started = new ReplicatorThreads(replicator, log);
         threads.add(started);
-        started.start(() -> {});
+        started.start(() -> {}, () -> {});
         return replicator;
     }
 

@@ -30,7 +30,7 @@ public abstract class TermFixture {
     private final List<Running> started = new ArrayList<>();
     private long millis = 1_000_000;
 
-    private final Environment environment = new Environment() {
+    final Environment environment = new Environment() {
         private final Environment system = new SystemEnvironment(log);
 
         @Override

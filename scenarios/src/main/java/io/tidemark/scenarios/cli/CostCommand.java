@@ -5,6 +5,7 @@ import io.tidemark.scenarios.cost.CostBenchmark;
 import io.tidemark.scenarios.cost.FixedRateBenchmark;
 import io.tidemark.scenarios.cost.ModerateRateBenchmark;
 import io.tidemark.scenarios.cost.ReportCostBenchmark;
+import io.tidemark.scenarios.cost.ThreadCostBenchmark;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
 import io.tidemark.scenarios.run.Scenario;
@@ -33,7 +34,8 @@ import picocli.CommandLine.Spec;
                         + "deployments, and CPU time per message, throughput at full load and the queue report with 100,000 positions. Needs Linux.")
 final class CostCommand implements Callable<Integer> {
 
-    private static final String PARTS = "single, slave, controller, fixed-rate, full-load or report";
+    private static final String PARTS =
+            "single, slave, controller, fixed-rate, full-load, report, threads or threads-large";
 
     private final PrintWriter out;
 
@@ -112,6 +114,8 @@ final class CostCommand implements Callable<Integer> {
         parts.add(new FixedRateBenchmark(rounds, rate));
         parts.add(new CostBenchmark(rounds, Duration.ofSeconds(seconds), slaves));
         parts.add(new ReportCostBenchmark());
+        parts.add(new ThreadCostBenchmark(false));
+        parts.add(new ThreadCostBenchmark(true));
         return parts;
     }
 

@@ -24,22 +24,32 @@ final class CpuTime {
 
     /** @param prefix of the threads' names, of which Linux keeps 15 characters */
     static Duration ofThreads(long pid, String prefix) throws IOException {
-        long nanos = 0;
-        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
-            for (Path thread : threads) {
-                nanos += nanosIfNamed(thread, prefix);
-            }
-        }
-        return Duration.ofNanos(nanos);
+        return Duration.ofNanos(sum(pid, prefix, 0));
     }
 
-    private static long nanosIfNamed(Path thread, String prefix) throws IOException {
+    /** Returns how often the plug-in's live threads have been given a CPU. */
+    static long pluginWakeUps(long pid) throws IOException {
+        return sum(pid, "tidemark-", 2);
+    }
+
+    /** Adds up a field of the threads' schedstat. */
+    private static long sum(long pid, String prefix, int field) throws IOException {
+        long sum = 0;
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
+            for (Path thread : threads) {
+                sum += readIfNamed(thread, prefix, field);
+            }
+        }
+        return sum;
+    }
+
+    private static long readIfNamed(Path thread, String prefix, int field) throws IOException {
         try {
             if (!Files.readString(thread.resolve("comm")).startsWith(prefix)) {
                 return 0;
             }
             String statistics = Files.readString(thread.resolve("schedstat"));
-            return Long.parseLong(statistics.substring(0, statistics.indexOf(' ')));
+            return Long.parseLong(statistics.strip().split(" ", -1)[field]);
         } catch (IOException e) {
             if (Files.exists(thread)) {
                 throw e;

@@ -71,6 +71,7 @@ public final class Exchange {
     @Nullable
     public RemotingCommand handle(Handler handler) throws Exception {
         try {
+            replicator.checkRole();
             return handler.handle(this);
         } catch (RuntimeException | Error e) {
             if (processing) {

@@ -23,7 +23,7 @@ public final class ClusterBrokers {
     private static final int GET_BROKER_CLUSTER_INFO = 106;
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long TIMEOUT_MILLIS = 3_000;
-    private static final long POLL_MILLIS = 500;
+    private static final long POLL_MILLIS = 2_500;
 
     private final BrokerController controller;
     private final PluginLog logger;

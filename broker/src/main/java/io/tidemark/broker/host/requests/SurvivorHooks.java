@@ -21,7 +21,6 @@ import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
@@ -46,8 +45,6 @@ public final class SurvivorHooks {
     private static final int FLAG_LITE_PULL = 0x10;
 
     private static final long WAIT_MILLIS = 200;
-    private static final long TICK_MILLIS = 50;
-    private static final long RETRY_MILLIS = 5_000;
 
     private static final AttributeKey<Connection> CONNECTION = AttributeKey.valueOf("tidemark.connection");
 
@@ -75,7 +72,7 @@ public final class SurvivorHooks {
         this.logger = logger;
     }
 
-    /** Wraps the processors, and starts a thread that ends with the replicator. */
+    /** Wraps the processors. */
     public void install() {
 
         Map<Integer, Exchange.Handler> handlers = new HashMap<>();
@@ -87,9 +84,6 @@ public final class SurvivorHooks {
         handlers.put(GET_MIN_OFFSET, this::lookUp);
         handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
         handlers.forEach(this::wrap);
-        Thread thread = new Thread(this::run, "tidemark-survivors");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private void wrap(int code, Exchange.Handler handler) {
@@ -102,18 +96,10 @@ public final class SurvivorHooks {
         }
     }
 
-    private void run() {
-        while (!replicator.isStopped()) {
-            long pauseMillis = TICK_MILLIS;
-            try {
-                survivors.tick();
-                saved.record(replicator.token() != 0, System.nanoTime());
-            } catch (RuntimeException | Error e) {
-                replicator.failed("surviving consumers", e);
-                pauseMillis = RETRY_MILLIS;
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
-        }
+    /** Must be polled by one thread. */
+    public void tick() {
+        survivors.tick();
+        saved.record(replicator.token() != 0, System.nanoTime());
     }
 
     /** Reports the reset of some of a row's queues. */

@@ -508,7 +508,7 @@ final class Attachment {
             } else if (publisher.hasBatch()) {
                 updateBacklog();
             }
-            return !publisher.hasBatch() ? IDLE_MILLIS : written ? 0 : BUSY_MILLIS;
+            return !publisher.hasBatch() ? publisher.pauseMillis() : written ? 0 : BUSY_MILLIS;
         }
     }
 }

@@ -83,11 +83,11 @@ final class HoldBack {
     }
 
     /**
-     * Whether the next batch should not be read yet. A batch that was read now and waited for its flush would be outdated when it is
+     * Returns for how long the next batch should not be read yet, in nanoseconds. A batch that was read now and waited for its flush would be outdated when it is
      * sent, and would delay a synchronous commit.
      */
-    boolean isPaused() {
-        return environment.nanos() - pausedNanos < 0;
+    long pauseNanos() {
+        return pausedNanos - environment.nanos();
     }
 
     /**

@@ -43,9 +43,10 @@ public final class MasterTerm extends Term {
 
     @Override
     public long follow() {
-        if (standby() == null) {
-            journal.discard();
+        if (standby() != null) {
+            return IDLE_MILLIS;
         }
+        journal.discard();
         return 10 * IDLE_MILLIS;
     }
 

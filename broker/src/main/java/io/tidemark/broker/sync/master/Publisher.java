@@ -14,6 +14,7 @@ import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Inbox;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.SkippedPositions;
+import io.tidemark.broker.sync.term.Term;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Rejection;
@@ -109,6 +110,7 @@ final class Publisher {
     private Stamps scannedStamps = Stamps.NONE;
     private OwnProgress scannedProgress = OwnProgress.NONE;
     private long scannedNanos;
+    private long movedNanos;
     private long fullScanNanos;
     private long activeScanNanos;
     private long retriedNanos;
@@ -344,11 +346,26 @@ final class Publisher {
         return dormant;
     }
 
+    /** Returns how long a publisher without a batch can sleep. */
+    long pauseMillis() {
+        long now = environment.nanos();
+        if (inbox.commits.isAwaited()) {
+            return 1;
+        }
+        long dueNanos = nanosUntilScan(now);
+        // A write can outlast the pause between two scans.
+        return now - movedNanos > ACTIVE_NANOS
+                ? Term.IDLE_MILLIS
+                : Math.min(Term.IDLE_MILLIS, dueNanos <= 0 ? 10 : 1 + dueNanos / MILLIS);
+    }
+
+    private long nanosUntilScan(long now) {
+        return Math.max(
+                holdBack.pauseNanos(), scannedNanos + Math.max(SCAN_NANOS_MIN, tidemark.pauseMillis() * MILLIS) - now);
+    }
+
     private @Nullable Batch scan(long now) {
-        if (store.mark.sendable() == scannedMark
-                && (holdBack.isPaused()
-                        || now - scannedNanos < Math.max(SCAN_NANOS_MIN, tidemark.pauseMillis() * MILLIS))
-                && !inbox.commits.isAwaited()) {
+        if (store.mark.sendable() == scannedMark && nanosUntilScan(now) > 0 && !inbox.commits.isAwaited()) {
             return null;
         }
         scannedNanos = now;
@@ -386,6 +403,7 @@ final class Publisher {
         if (!moved && commits.waiters.isEmpty() && mark == scannedMark && inbox.adminChanges.isEmpty()) {
             return null;
         }
+        movedNanos = moved ? now : movedNanos;
         scannedProgress = reached;
         scannedStamps = stamps;
         scannedMark = mark;

@@ -7,6 +7,11 @@ public interface Broker {
     /** Returns the broker's current role. Does not block. */
     Role role();
 
+    /** Whether {@link #role} would return this role. Thread-safe, and cheap enough for each message. */
+    default boolean hasRole(Role role) {
+        return role.equals(role());
+    }
+
     /** Returns the address that clients use, as host:port. */
     String address();
 

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * term ends, and then {@link #finish}. The other methods are thread-safe.
  */
 public abstract class Term {
-    protected static final long IDLE_MILLIS = 10;
+    /** The pause of a thread that has no work. A request that waits for the thread wakes it sooner. */
+    public static final long IDLE_MILLIS = 100;
 
     public final Status status;
     public final ServedOffsets served;
