@@ -61,6 +61,8 @@ record MasterReturn(boolean slaveActsAsMaster) implements Scenario {
         Broker slave = replicas.others(master).get(0);
         Traffic traffic = replicas.traffic(master);
         replicas.createGroup(PROBE_GROUP);
+        // A stock slave repeats all messages so far, so both sides must send for equally long.
+        side.meet();
         traffic.start();
         int duplicatesOnSlave = 0;
         int skippedOnSlave = 0;
