@@ -7,6 +7,7 @@ import io.tidemark.scenarios.traffic.Traffic;
 import io.tidemark.scenarios.traffic.Workload;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 
 /**
@@ -56,9 +57,7 @@ record SwitchOver(Side side, ReplicaSet replicas, Traffic traffic, Duration sync
     private void awaitKillPhase(Broker master, int kill) throws InterruptedException {
         side.meet();
         ReplicaSet.awaitOffsetSync(replicas.others(master).get(0), syncInterval);
-        Thread.sleep(syncInterval.toMillis()
-                * (2L * kill + 1)
-                / (2L * side.stage().options().kills()));
+        side.awaitPhase(Instant.now(), syncInterval, kill);
     }
 
     private long epoch(Broker master) throws IOException {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The results of one scenario. Each is printed as soon as it is known. Thread-safe. */
 public final class Report {
@@ -23,6 +24,7 @@ public final class Report {
     private final PrintWriter out;
     private final long startNanos = System.nanoTime();
     private final List<Comparison> comparisons = new CopyOnWriteArrayList<>();
+    private final AtomicInteger unsaved = new AtomicInteger();
     private volatile boolean failed;
     private volatile boolean missedFault;
 
@@ -86,6 +88,11 @@ public final class Report {
         print(tookPlace ? "ok" : "missed", claim);
     }
 
+    /** Adds the messages that the plug-in's side has consumed between RocketMQ's last save or copy and a kill. */
+    void addUnsaved(int messages) {
+        unsaved.addAndGet(messages);
+    }
+
     boolean hasMissedFault() {
         return missedFault;
     }
@@ -105,7 +112,9 @@ public final class Report {
         Comparison comparison = add(label, tallies, OptionalInt.of(factor));
         int stock = tallies.stock().duplicates();
         int plugin = tallies.plugin().duplicates();
-        int bound = stock / Math.min(2, factor);
+        // On a slow machine, the sides reach different rates.
+        int withoutGain = unsaved.get() == 0 ? stock : Math.min(stock, unsaved.get());
+        int bound = factor == 1 ? stock : withoutGain / 2;
         String counts = "duplicates: stock %d, plug-in %d".formatted(stock, plugin);
         if (stock == 0) {
             fault(counts + ", expected some on stock", false);

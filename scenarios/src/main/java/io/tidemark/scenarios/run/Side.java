@@ -39,6 +39,7 @@ public final class Side {
     private final Phaser sides;
     private final Map<String, Object> pluginSettings = new LinkedHashMap<>();
     private Workload workload = Workload.PLAIN;
+    private Instant saved = Instant.EPOCH;
 
     Side(Stage stage, BrokerKind kind, Phaser sides) {
         this.stage = stage;
@@ -175,16 +176,24 @@ public final class Side {
 
     /** The second half of {@link #awaitKillPhase}. */
     public void awaitPhase(Instant flush, int kill) throws InterruptedException {
-        Duration cycle = workload == Workload.DELAYED ? Broker.DELAY_FLUSH_INTERVAL : Broker.FLUSH_INTERVAL;
+        awaitPhase(flush, workload == Workload.DELAYED ? Broker.DELAY_FLUSH_INTERVAL : Broker.FLUSH_INTERVAL, kill);
+    }
+
+    /** Spreads the kills evenly over any cycle of saves or copies. */
+    public void awaitPhase(Instant start, Duration cycle, int kill) throws InterruptedException {
+        saved = start;
         Duration phase =
                 cycle.multipliedBy(2L * kill + 1).dividedBy(2L * stage.options().kills());
         Thread.sleep(
-                Math.max(0, Duration.between(Instant.now(), flush.plus(phase)).toMillis()));
+                Math.max(0, Duration.between(Instant.now(), start.plus(phase)).toMillis()));
     }
 
     /** Kills a broker and its consumer. Waits for the other side's kill, whose traffic a restart would slow down. */
     public void kill(Traffic traffic, Broker broker) throws IOException, InterruptedException {
         traffic.killWith(broker);
+        if (hasPlugin()) {
+            stage.report().addUnsaved(traffic.consumer().journal().since(saved).size());
+        }
         meet();
     }
 

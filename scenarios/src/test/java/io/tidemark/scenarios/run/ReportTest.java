@@ -59,6 +59,16 @@ class ReportTest {
     }
 
     @Test
+    void aLowerRateThanStocksIsNoGain() {
+        Report report = new Report("restart", false, new PrintWriter(output));
+        report.addUnsaved(105);
+
+        report.compare("restart", new Sides<>(STOCK, new Tally(700, 0, 105)), 10);
+
+        assertThat(report.hasFailed()).isTrue();
+    }
+
+    @Test
     void aFailedCheckNamesBothValuesAndOutlastsLaterChecks() throws InterruptedException {
         Report report = new Report("operations", false, new PrintWriter(output));
 
