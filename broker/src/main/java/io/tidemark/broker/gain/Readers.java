@@ -36,7 +36,7 @@ public final class Readers {
         weights.merge(topic, 1.0, Double::sum);
     }
 
-    /** Must be polled by one thread. */
+    /** Must be polled by one thread at a time. */
     public void follow(Map<String, ? extends Map<Integer, Long>> table, long nowNanos) {
         if (weights.isEmpty() || nowNanos - refreshedNanos < REFRESH_NANOS) {
             return;

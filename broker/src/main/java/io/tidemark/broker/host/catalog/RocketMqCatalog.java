@@ -68,7 +68,7 @@ public final class RocketMqCatalog implements Catalog {
         this.modes = Symbol.MODE_MANAGER.call(Symbol.ASSIGNMENTS.call(controller));
     }
 
-    /** Must be polled by one thread. */
+    /** Must be polled by one thread at a time. */
     public void follow(Role role) {
         if (role.equals(Role.SLAVE) || role.equals(Role.STARTING)) {
             atPromotion = null;

@@ -98,7 +98,7 @@ public final class OwnWrites {
         }
     }
 
-    /** Must be polled by one thread. */
+    /** Must be polled by one thread at a time. */
     public void follow(Role role) {
         isSlave = role.equals(Role.SLAVE);
         long now = System.nanoTime();

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the broker's own services wait while a new master loads, and gives them the cursors that it takes. Belongs to the thread
- * {@code tidemark-timer}, so that no cursor reaches a service after its term has ended. Only the accessors are thread-safe.
+ * Makes the broker's own services wait while a new master loads, and gives them the cursors that it takes. Guarded by the
+ * {@code Replicator}, so that no cursor reaches a service after its term has ended. Only the accessors are thread-safe.
  */
 public final class HeldServices {
     private final List<OwnService> services;

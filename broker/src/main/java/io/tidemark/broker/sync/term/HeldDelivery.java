@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the delivery of delayed messages wait while a new master loads, as {@code Gate} does for requests. A late offset is of
  * no use, because the broker redelivers all that is due within moments. The {@link HeldServices} wait with it. {@link #poll} and
- * {@link #release} belong to the thread {@code tidemark-timer}.
+ * {@link #release} are guarded by the {@code Replicator}.
  */
 public final class HeldDelivery {
     public final HeldServices services;
