@@ -178,7 +178,7 @@ public final class Installation {
                 broker::address,
                 identity(mode, version),
                 () -> {
-                    Forecast forecast = watch.amend(replicator.forecast());
+                    Forecast forecast = watch.amend(replicator.forecast(), connections);
                     return mechanisms.amend(dledger == null ? forecast : dledger.amend(forecast));
                 },
                 new RocketMqCoverage(controller, broker, broker.log(), version, heartbeats, settings, guard, dledger),
@@ -221,7 +221,7 @@ public final class Installation {
             Map<String, String> fields = replicator.statusFields();
             fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));
             if (!watch.problem().isEmpty()) {
-                fields.put("tidemarkCause", watch.problem());
+                fields.put("tidemarkCause", "cannot use " + watch.problem());
             }
             return fields;
         });

@@ -3,6 +3,9 @@ package io.tidemark.broker.host;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.Forecast;
+import io.tidemark.broker.wire.Tidemark;
+import java.io.IOException;
+import java.util.function.Supplier;
 
 /** Reports an invalid setting or an unusable file. An open connection would hide a missing file until the next failover. Thread-safe. */
 final class SettingsWatch {
@@ -10,10 +13,14 @@ final class SettingsWatch {
     private final PluginLog logger;
     private volatile String problem = "";
 
+    /** The files that the broker started with, or with which a new connection last succeeded. */
+    private volatile int acceptedHash;
+
     SettingsWatch(PluginSettings settings, PluginLog logger) {
         this.settings = settings;
         this.logger = logger;
-        check();
+        report(settings.problem());
+        this.acceptedHash = settings.filesHash();
     }
 
     /** Returns the result of the last check, or "". */
@@ -22,20 +29,28 @@ final class SettingsWatch {
     }
 
     /** Checks the files again, and makes a problem the cause of a forecast. */
-    Forecast amend(Forecast forecast) {
-        check();
+    Forecast amend(Forecast forecast, Supplier<Tidemark> connections) {
+        String found = settings.problem();
+        if (found.isEmpty() && settings.filesHash() != acceptedHash) {
+            try (Tidemark fresh = connections.get()) {
+                fresh.describeClaim();
+                acceptedHash = settings.filesHash();
+            } catch (IOException e) {
+                found = "its changed secret or TLS file for a new connection: " + e.getMessage();
+            }
+        }
+        report(found);
         return problem.isEmpty()
                 ? forecast
                 : forecast.unprotected(
                         "bad-setting",
                         "The plug-in cannot use " + problem + ".",
-                        "Correct the setting or its file. A corrected file needs no restart.");
+                        "Correct it. A secret or TLS file takes effect at once, and a setting at the next restart.");
     }
 
-    private void check() {
-        String found = settings.problem();
-        if (!found.isEmpty() && !found.equals(problem)) {
-            logger.warn("the broker is not protected: " + found);
+    private void report(String found) {
+        if (!found.isEmpty() && problem.isEmpty()) {
+            logger.warn("the plug-in cannot use " + found);
         }
         problem = found;
     }

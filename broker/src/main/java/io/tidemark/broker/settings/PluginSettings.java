@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -41,6 +42,7 @@ public final class PluginSettings {
     private final int flushIntervalMillis;
     private final @Nullable Account account;
     private final @Nullable TlsSettings tls;
+    private volatile int filesHash;
 
     private PluginSettings(SettingValues values) {
         List<InetSocketAddress> listed = parse(() -> parseServers(values)).orElse(Collections.emptyList());
@@ -99,16 +101,17 @@ public final class PluginSettings {
             return String.join(". ", invalid) + ". Correct that, and restart the broker";
         }
         try {
-            if (account != null) {
-                account.readSecretKey();
-            }
-            if (tls != null) {
-                tls.checkFiles();
-            }
+            filesHash =
+                    Objects.hash(account == null ? "" : account.readSecretKey(), tls == null ? 0 : tls.checkFiles());
             return "";
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
         }
+    }
+
+    /** Returns a hash of the files' content when {@link #problem} last found none. */
+    public int filesHash() {
+        return filesHash;
     }
 
     /** Explains why {@link #load} returned null. Returns null if no key suggests that the plug-in was meant to run. */

@@ -43,8 +43,8 @@ public final class TlsSettings {
         return hostNameVerification;
     }
 
-    /** Checks the files. Parses them only if they have changed, because that takes milliseconds. */
-    void checkFiles() throws IOException {
+    /** Checks the files, and returns a hash of their content. Parses them only if they have changed, because that takes milliseconds. */
+    int checkFiles() throws IOException {
         int hash = 1;
         for (SettingFile file : Arrays.asList(trust, certificate, key)) {
             hash = 31 * hash + (file == null ? 0 : file.read().hashCode());
@@ -53,6 +53,7 @@ public final class TlsSettings {
             readContext();
             usableHash = hash;
         }
+        return hash;
     }
 
     /** Creates a context from the files' current content, so that certificates can be rotated. */

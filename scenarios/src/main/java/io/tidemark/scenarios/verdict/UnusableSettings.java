@@ -35,6 +35,13 @@ final class UnusableSettings implements Scenario {
     @Override
     public void run(Stage stage) throws Exception {
         stage.start(1);
+        String key = UUID.randomUUID().toString();
+        Path accounts = Files.write(
+                stage.directory().resolve("accounts.conf"),
+                List.of("anonymous.*@*=ADMIN", "brokers.secretKey=" + key, "brokers.brokers=*"));
+        stage.tidemark().cluster().killAll();
+        stage.tidemark().cluster().set("accountsPath", accounts.toString());
+        stage.tidemark().cluster().start();
         stage.allow(PluginWarning.TIMED_OUT_LOAD);
         Side side = stage.side(BrokerKind.PLUGIN);
         Broker broker = side.broker("broker", Distribution.V5_5_1, JavaRuntime.current());
@@ -49,16 +56,19 @@ final class UnusableSettings implements Scenario {
                 .require(
                         "it has not connected",
                         stage.tidemark().client().checkBrokers().isEmpty());
-        Files.writeString(secret, UUID.randomUUID().toString());
+        Files.writeString(secret, key);
         stage.report().check("it attaches once the file exists", () -> verdicts.awaitProtected(List.of(broker)));
-        Path moved = Files.move(secret, secret.resolveSibling("moved"));
+        Files.delete(secret);
         checkVerdict(stage, verdicts, "no such file");
-        Files.move(moved, secret);
+        Files.writeString(secret, "the-secret-of-another-site");
+        checkVerdict(stage, verdicts, "wrong secret key");
+        Files.writeString(secret, key);
+        verdicts.awaitProtected(List.of(broker));
 
         broker.kill();
         broker.set("tidemarkMode", "ful");
         start(side, broker, "'ful' is invalid");
-        Report.requireEqual("the mode", broker.admin().runtimeInfo().get("tidemarkMode"), "observe");
+        Report.requireEqual("the mode", broker.admin().runtimeInfo().getOrDefault("tidemarkMode", ""), "observe");
         checkVerdict(stage, verdicts, "'ful' is invalid");
 
         broker.kill();
