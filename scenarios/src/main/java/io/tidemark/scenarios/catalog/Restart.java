@@ -29,7 +29,7 @@ record Restart(Platform platform) implements Scenario {
     @Override
     public void run(Stage stage) throws Exception {
         JavaRuntime java = platform.java();
-        stage.start(3, Distribution.V5_5_1, Map.of());
+        stage.start(1, Distribution.V5_5_1, Map.of());
         stage.report().compare("restart of " + platform.label(), stage.sideBySide(side -> run(side, java)), FACTOR);
     }
 
@@ -37,6 +37,7 @@ record Restart(Platform platform) implements Scenario {
         Broker broker = side.broker("broker", platform.release(), java);
         broker.start();
         Traffic traffic = side.traffic(broker);
+        side.meet();
         traffic.start();
         for (int kill = 0; kill < side.stage().options().kills(); kill++) {
             side.awaitKillPhase(broker, kill);
