@@ -198,7 +198,7 @@ public final class Installation {
                 resets.usesServerSide() ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.SENT,
                 change));
         LagTracker lag = new LagTracker(
-                table::rows, queues, sent, replicator::record, System::nanoTime, System::currentTimeMillis);
+                table::rows, table.changes(), queues, sent, replicator::record, System::nanoTime, System::currentTimeMillis);
         SavedMessages saved = new SavedMessages(settings.observes(), broker::address, replicator::record, logger);
         SurvivorHooks survivors = mechanisms.isOn(Mechanism.SURVIVORS)
                 ? new SurvivorHooks(

@@ -1,5 +1,7 @@
 package io.tidemark.broker.lag;
 
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import java.util.Objects;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueReport;
@@ -35,6 +37,7 @@ public final class LagTracker {
     private static final long LOOKUP_MILLIS_MAX = 250;
 
     private final Supplier<Map<String, ? extends Map<Integer, Long>>> table;
+private final BrokerOffsets.Changes changes;
     private final Queues queues;
     private final FilterEvents filterEvents;
     private final SentResets resets;
@@ -42,6 +45,10 @@ public final class LagTracker {
     private final LongSupplier wallMillis;
     private final Map<String, TrackedRow> rows = new ConcurrentHashMap<>();
     private final Map<String, TrackedGroup> groups = new HashMap<>();
+private final Map<String, TopicBounds> topics = new HashMap<>();
+
+/** Whether {@link #rows} has exactly the table's rows as of the last pass. */
+private boolean hasAllRows;
 
     /** By group, as of the current pass. */
     private final Map<String, Subscriptions> subscriptions = new HashMap<>();
@@ -49,12 +56,13 @@ public final class LagTracker {
     /** @param table supplies the broker's live table */
     public LagTracker(
             Supplier<Map<String, ? extends Map<Integer, Long>>> table,
-            Queues queues,
+BrokerOffsets.Changes changes, Queues queues,
             SentResets resets,
             BiConsumer<String, String> history,
             LongSupplier nanoClock,
             LongSupplier wallMillis) {
-        this.table = table;
+this.table = table;
+this.changes = changes;
         this.queues = queues;
         this.filterEvents = new FilterEvents(history);
         this.resets = resets;
@@ -112,7 +120,8 @@ public final class LagTracker {
     /** Forgets all observations. */
     void clear() {
         rows.clear();
-        groups.clear();
+groups.clear();
+hasAllRows = false;
     }
 
     /** Makes one pass over the table, and returns its report. */
@@ -122,8 +131,6 @@ public final class LagTracker {
         subscriptions.clear();
         queues.subscribers().forEach((group, all) -> subscriptions.put(group, new Subscriptions(all)));
         Map<String, Set<Integer>> lostResets = resets.lost();
-        Set<String> missing = missingRows(live);
-        Map<String, TopicBounds> topics = new HashMap<>();
         List<TrackedRow> lagging = new ArrayList<>();
         List<TrackedRow> onlyLosses = new ArrayList<>();
         boolean hasProxy = queues.hasProxy();
@@ -140,15 +147,7 @@ public final class LagTracker {
                 group(row, now).addRow(row.isInUse(now, hasProxy));
             }
         };
-        live.forEach((key, positions) -> {
-            missing.remove(key);
-            observe.accept(key, positions);
-        });
-        missing.forEach(key -> observe.accept(key, Collections.emptyMap()));
-        groups.values().removeIf(group -> group.rows() == 0);
-        if (rows.size() > groups.values().stream().mapToInt(TrackedGroup::rows).sum()) {
-            rows.keySet().removeIf(key -> !live.containsKey(key) && !missing.contains(key));
-        }
+observeRows(live, lostResets.keySet(), observe);
         lagging.forEach(row -> row.setActive(isActive(row, now, hasProxy), now));
         lagging.stream()
                 .filter(row -> subscriptions(row).areAll(Subscriber.Style.PULL))
@@ -175,6 +174,34 @@ public final class LagTracker {
         lagging.forEach(row -> row.addReadsTo(report, queues, subscriptions(row), now));
         return report;
     }
+
+    /** Observes all rows that are not known to be idle. */
+    private void observeRows(Map<String, ? extends Map<Integer, Long>> live, Set<String> lostResets, BiConsumer<String, Map<Integer, Long>> observe) {
+        Set<String> missing = missingRows(live);
+        Set<String> changed = changes.take();
+        if (changed != null && hasAllRows && missing.isEmpty()) {
+            topics.values().forEach(TopicBounds::refresh);
+            Stream.concat(changed.stream(), lostResets.stream()).map(rows::get).filter(Objects::nonNull).forEach(TrackedRow::wake);
+            for (TrackedRow row : rows.values()) {
+                Map<Integer, Long> positions = row.isIdle() ? null : live.get(row.key());
+                if (positions != null) {
+                    observe.accept(row.key(), positions);
+                }
+            }
+            return;
+        }
+        topics.clear();
+        live.forEach((key, positions) -> {
+            missing.remove(key);
+            observe.accept(key, positions);
+        });
+        missing.forEach(key -> observe.accept(key, Collections.emptyMap()));
+        groups.values().removeIf(group -> group.rows() == 0);
+        if (rows.size() > groups.values().stream().mapToInt(TrackedGroup::rows).sum()) {
+            rows.keySet().removeIf(key -> !live.containsKey(key) && !missing.contains(key));
+        }
+hasAllRows = missing.isEmpty();
+}
 
     /** The broker filters by the last heartbeat's expression, and each consumer by its own, so neither loss leaves any lag. */
     private void addFiltersTo(QueueReport report) {

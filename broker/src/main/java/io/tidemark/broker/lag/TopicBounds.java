@@ -9,8 +9,9 @@ import java.util.TreeMap;
 final class TopicBounds {
     private final Queues queues;
     private final String topic;
-    private final int readable;
-    private final int writable;
+    private int readable;
+    private int writable;
+private boolean hasMoved;
     private final Map<Integer, Queue> read = new HashMap<>();
 
     /** A queue that holds the messages from {@link #start} to before {@link #end}. */
@@ -27,9 +28,26 @@ final class TopicBounds {
     TopicBounds(Queues queues, String topic) {
         this.queues = queues;
         this.topic = topic;
-        this.readable = Math.max(0, Math.min(queues.readable(topic), QueueReport.QUEUE_IDS));
-        this.writable = Math.min(queues.writable(topic), QueueReport.QUEUE_IDS);
+refresh();
+}
+
+/** Reads the bounds again for the next pass. */
+void refresh() {
+    int readableBefore = readable;
+    int writableBefore = writable;
+    readable = Math.max(0, Math.min(queues.readable(topic), QueueReport.QUEUE_IDS));
+    writable = Math.min(queues.writable(topic), QueueReport.QUEUE_IDS);
+    Map<Integer, Queue> before = new HashMap<>(read);
+    read.clear();
+    hasMoved = readable != readableBefore || writable != writableBefore;
+    if (!hasMoved) {
+        before.forEach((id, old) -> hasMoved |= queue(id).end != old.end || queue(id).start != old.start);
     }
+}
+
+boolean hasMoved() {
+    return hasMoved;
+}
 
     /** Returns the number of queues that consumers read. */
     int readable() {

@@ -68,6 +68,9 @@ final class TrackedRow {
     /** Whether the connection of the last POP is still open. Null unless that POP came through a proxy. */
     private volatile @Nullable BooleanSupplier proxyIsOpen;
 
+    /** The topic's bounds, if the last observation found neither a consumer nor anything to report. */
+    private @Nullable TopicBounds idleIn;
+
     private long seenAt = NEVER;
     private long activeAt = NEVER;
 
@@ -167,7 +170,18 @@ final class TrackedRow {
             activeAt = NEVER;
             anyQueue = null;
         }
+        idleIn = lagging || hasLosses() || !resets.isEmpty() || isInUse(now, true) ? null : bounds;
         return lagging;
+    }
+
+    /** Whether a pass can skip this row. */
+    boolean isIdle() {
+        return idleIn != null && !idleIn.hasMoved() && !touched && !wasReset && proxyIsOpen == null;
+    }
+
+    /** Makes the next pass observe this row. */
+    void wake() {
+        idleIn = null;
     }
 
     private boolean observe(int queueId, long offset, TopicBounds.Queue queue, long now) {

@@ -24,7 +24,7 @@ class QueueCausesTest {
     private long seconds;
     private final SentResets resets = new SentResets(() -> table, true, () -> seconds * 1_000_000_000);
     private final LagTracker tracker =
-            new LagTracker(() -> table, queues, resets, (kind, text) -> {}, () -> seconds * 1_000_000_000, () -> 0);
+            new LagTracker(() -> table, new ExactChanges(table), queues, resets, (kind, text) -> {}, () -> seconds * 1_000_000_000, () -> 0);
 
     QueueCausesTest() {
         queues.end = 10;

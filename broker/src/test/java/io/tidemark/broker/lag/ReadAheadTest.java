@@ -24,7 +24,7 @@ class ReadAheadTest {
     private final List<String> history = new ArrayList<>();
     private long seconds;
     private final LagTracker tracker = new LagTracker(
-            () -> table,
+() -> table, new ExactChanges(table),
             queues,
             new SentResets(() -> table, true, () -> 0),
             (kind, text) -> history.add(text),

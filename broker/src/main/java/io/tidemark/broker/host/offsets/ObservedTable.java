@@ -1,5 +1,9 @@
 package io.tidemark.broker.host.offsets;
 
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import java.util.AbstractMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import io.tidemark.broker.sync.lineage.TableMark;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the place of the map in the broker's {@code ConsumerOffsetManager}, to learn of copies and saves on the threads that make them.
+ * Takes the place of the map in the broker's {@code ConsumerOffsetManager}, to learn of lookups, copies and saves on the threads that make them.
  * RocketMQ copies another broker's offsets with {@link #putAll}. It saves by iterating {@link #entrySet} while it holds the manager's
  * monitor, which it holds for nothing else. Thread-safe.
  */
@@ -26,29 +30,87 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
                 Supplier<Map<String, ConcurrentMap<Integer, Long>>> snapshot);
     }
 
+    /** The table for the plug-in's readers, whose lookups do not count as a use of the row. */
+    final transient Map<String, ConcurrentMap<Integer, Long>> view = new AbstractMap<String, ConcurrentMap<Integer, Long>>() {
+        @Override
+        public @Nullable ConcurrentMap<Integer, Long> get(Object name) {
+            return ObservedTable.super.get(name);
+        }
+
+        @Override
+        public boolean containsKey(Object name) {
+            return get(name) != null;
+        }
+
+        @Override
+        public Set<String> keySet() {
+            return ObservedTable.super.keySet();
+        }
+
+        @Override
+        public Set<Map.Entry<String, ConcurrentMap<Integer, Long>>> entrySet() {
+            return ObservedTable.super.entrySet();
+        }
+    };
+
     private final transient Object manager;
+    private final transient UsedRows used;
 
     /** Guarded by itself. */
     private final transient Set<String> copied = new HashSet<>();
 
-    /** Null while it runs, so that it can read the table. Guarded by the manager. */
-    private transient @Nullable SaveListener listener;
+    private transient volatile @Nullable SaveListener listener;
 
     private transient volatile BiConsumer<String, Map<Integer, Long>> beforeCopy = (row, positions) -> {};
 
-    ObservedTable(Object manager, Map<String, ConcurrentMap<Integer, Long>> loaded) {
+    ObservedTable(Object manager, Map<String, ConcurrentMap<Integer, Long>> loaded, LongSupplier nanoClock) {
+ this.used = new UsedRows(nanoClock);
         this.manager = manager;
         super.putAll(loaded);
     }
 
     void onSave(SaveListener saves) {
-        synchronized (manager) {
-            listener = saves;
-        }
+listener = saves;
     }
 
     void beforeCopies(BiConsumer<String, Map<Integer, Long>> editor) {
         beforeCopy = editor;
+    }
+
+    BrokerOffsets.Changes changes() {
+        return used.follow(this::size);
+    }
+
+    @Override
+    public @Nullable ConcurrentMap<Integer, Long> get(Object name) {
+        ConcurrentMap<Integer, Long> row = super.get(name);
+        if (row != null) {
+            used.lookedUp((String) name);
+        }
+        return row;
+    }
+
+    @Override
+    public @Nullable ConcurrentMap<Integer, Long> put(String name, ConcurrentMap<Integer, Long> row) {
+        return inserted(name, super.put(name, row));
+    }
+
+    @Override
+    public @Nullable ConcurrentMap<Integer, Long> putIfAbsent(String name, ConcurrentMap<Integer, Long> row) {
+        return inserted(name, super.putIfAbsent(name, row));
+    }
+
+    @Override
+    public @Nullable ConcurrentMap<Integer, Long> computeIfAbsent(
+            String name, Function<? super String, ? extends ConcurrentMap<Integer, Long>> create) {
+        ConcurrentMap<Integer, Long> row = get(name);
+        return row != null ? row : inserted(name, super.computeIfAbsent(name, create));
+    }
+
+    private <T> @Nullable T inserted(String name, @Nullable T result) {
+        used.lookedUp(name);
+        used.inserted();
+        return result;
     }
 
     @Override
@@ -56,6 +118,7 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
         rows.forEach(beforeCopy);
         synchronized (copied) {
             super.putAll(rows);
+            used.inserted();
             copied.addAll(rows.keySet());
         }
     }
@@ -72,22 +135,14 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
     @Override
     public Set<Map.Entry<String, ConcurrentMap<Integer, Long>>> entrySet() {
         SaveListener saves = Thread.holdsLock(manager) ? listener : null;
-        if (saves == null) {
-            return super.entrySet();
-        }
-        listener = null;
-        try {
-            return saves.beforeSave(this::snapshot).entrySet();
-        } finally {
-            listener = saves;
-        }
-    }
+return saves == null ? super.entrySet() : saves.beforeSave(this::snapshot).entrySet();
+}
 
     /** Reads the mark last, so that it has the stamp of each reset that has ended before its row was read. */
     private Map<String, ConcurrentMap<Integer, Long>> snapshot() {
         Map<String, ConcurrentMap<Integer, Long>> rows = new LinkedHashMap<>();
         forEach((name, positions) -> rows.put(name, new ConcurrentHashMap<>(positions)));
-        rows.compute(TableMark.ROW, (name, earlier) -> get(name));
+        rows.compute(TableMark.ROW, (name, earlier) -> super.get(name));
         return rows;
     }
 }

@@ -54,7 +54,7 @@ public final class StockOffsetTable implements BrokerOffsets {
     public StockOffsetTable(BrokerController controller, ConsumerResets resets, Mode mode) {
         this.mode = mode;
         this.manager = controller.getConsumerOffsetManager();
-        this.table = new ObservedTable(manager, manager.getOffsetTable());
+        this.table = new ObservedTable(manager, manager.getOffsetTable(), System::nanoTime);
         Symbol.SET_TABLE.call(manager, table);
         this.resets = resets;
         this.savesOnlyCommits = Objects.equals(Symbol.CONFIG_STORE.call(controller.getBrokerConfig()), "v2")
@@ -90,7 +90,7 @@ public final class StockOffsetTable implements BrokerOffsets {
                     return rows;
                 } catch (RuntimeException | Error e) {
                     replicator.failed("saves of offsets", e);
-                    return table;
+return table.view;
                 }
             });
         }
@@ -98,7 +98,12 @@ public final class StockOffsetTable implements BrokerOffsets {
 
     @Override
     public Map<String, ? extends Map<Integer, Long>> rows() {
-        return table;
+        return table.view;
+    }
+
+    @Override
+    public Changes changes() {
+        return table.changes();
     }
 
     @Override

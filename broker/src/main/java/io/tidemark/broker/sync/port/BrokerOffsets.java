@@ -9,6 +9,17 @@ public interface BrokerOffsets {
     /** Returns the live table, which the broker's threads keep changing. The caller must not modify it. */
     Map<String, ? extends Map<Integer, Long>> rows();
 
+    /** Lets one reader skip the table's idle rows. Not thread-safe. */
+    interface Changes {
+        /** Returns at least the rows that have changed since the last call. Returns null if any row may have changed, come or gone. */
+        @Nullable Set<String> take();
+    }
+
+    /** Follows the changes from now on. */
+    default Changes changes() {
+        return () -> null;
+    }
+
     /** Sets an offset as a consumer's commit would. */
     void commit(String row, int queueId, long offset);
 

@@ -1,5 +1,8 @@
 package io.tidemark.broker.sync.table;
 
+import java.util.HashSet;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.wire.Row;
 import java.util.ArrayList;
@@ -30,6 +33,11 @@ public final class TableCopy {
 
     /** Positions whose changes are not reported: row name to queue ids. */
     private final Map<String, Set<Integer>> held = new HashMap<>();
+
+    private final BrokerOffsets.Changes tableChanges;
+
+    /** The rows that differed in the last comparison of all rows, or have changed in this copy since. Null before the first. */
+    private @Nullable Set<String> suspects;
 
     private int positions;
 
@@ -101,6 +109,7 @@ public final class TableCopy {
     /** Creates an empty copy. */
     public TableCopy(BrokerOffsets offsets) {
         this.offsets = offsets;
+this.tableChanges = offsets.changes();
     }
 
     /** Returns a copy of the broker's current table. */
@@ -111,7 +120,8 @@ public final class TableCopy {
                 copy.put(name, copy.current(name));
             }
         });
-        return copy;
+copy.suspects = new HashSet<>();
+return copy;
     }
 
     /** Copies a row without sorting if its queue ids are 0 to size - 1, as in nearly all rows. */
@@ -198,6 +208,29 @@ public final class TableCopy {
     }
 
     private List<String> differingRows() {
+        Set<String> changed = tableChanges.take();
+        List<String> names = changed == null || suspects == null || changed.size() > rows.size() / 2
+                ? compareAll()
+                : Stream.concat(suspects.stream(), changed.stream()).filter(this::differs).distinct().collect(Collectors.toList());
+        suspects = new HashSet<>(names);
+        return names;
+    }
+
+    private boolean differs(String name) {
+        Map<Integer, Long> live = offsets.rows().get(name);
+        Entry known = rows.get(name);
+        return known == null ? live != null && RowNames.isReplicated(name) : live == null || !known.matches(live);
+    }
+
+    /** Returns a row of this copy that the caller is about to change. */
+    private @Nullable Entry edit(String name) {
+        if (suspects != null) {
+            suspects.add(name);
+        }
+        return rows.get(name);
+    }
+
+    private List<String> compareAll() {
         List<String> names = new ArrayList<>();
         Map<String, ? extends Map<Integer, Long>> table = offsets.rows();
         int found = 0;
@@ -281,13 +314,14 @@ public final class TableCopy {
     }
 
     private void put(String name, Entry entry) {
-        Entry old = entry.queueIds.length == 0 ? rows.remove(name) : rows.put(name, entry);
+edit(name);
+Entry old = entry.queueIds.length == 0 ? rows.remove(name) : rows.put(name, entry);
         positions += entry.queueIds.length - (old == null ? 0 : old.queueIds.length);
     }
 
     /** Records one position, or its absence. */
     public void set(String name, int queueId, @Nullable Long offset) {
-        Entry known = rows.get(name);
+Entry known = edit(name);
         int at = known == null ? -1 : Arrays.binarySearch(known.queueIds, queueId);
         if (known != null && at >= 0 && offset != null) {
             known.offsets[at] = offset;
@@ -321,7 +355,7 @@ public final class TableCopy {
 
     /** Makes the next comparison report these positions, even if they are unchanged. */
     public void resend(String name, Collection<Integer> queueIds) {
-        Entry known = rows.get(name);
+Entry known = edit(name);
         for (int queueId : queueIds) {
             int at = known == null ? -1 : Arrays.binarySearch(known.queueIds, queueId);
             if (known != null && at >= 0) {
@@ -332,7 +366,7 @@ public final class TableCopy {
 
     /** Makes the next comparison report the whole row as a replacement, if the copy has the row. */
     public void resendRow(String name) {
-        Entry known = rows.get(name);
+Entry known = edit(name);
         if (known != null) {
             known.resend = true;
         }

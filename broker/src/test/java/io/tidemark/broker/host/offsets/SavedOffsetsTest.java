@@ -60,7 +60,7 @@ class SavedOffsetsTest implements PluginLog {
 
         Run() throws IOException {
             assertThat(manager.load()).isTrue();
-            table = new ObservedTable(manager, manager.getOffsetTable());
+            table = new ObservedTable(manager, manager.getOffsetTable(), System::nanoTime);
             manager.setOffsetTable(table);
             record = new StoreRecord(
                     new RocketMqFiles(store, file(), delayFile(), new LogBeforeFiles(new FakeBroker(), Mode.OBSERVE)),
