@@ -18,7 +18,7 @@ import io.tidemark.broker.host.requests.RequestHooks;
 import io.tidemark.broker.host.requests.ResetHooks;
 import io.tidemark.broker.host.requests.RocketMqSurvivorHost;
 import io.tidemark.broker.host.requests.SurvivorHooks;
-import io.tidemark.broker.host.resets.ConfiguredResets;
+import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.lag.Reporter;
 import io.tidemark.broker.lag.SentResets;
@@ -150,7 +150,7 @@ public final class Installation {
             throw new IllegalArgumentException(watch.problem());
         }
         String brokerName = BrokerName.inTidemark(controller.getBrokerConfig().getBrokerName());
-        ConfiguredResets resets = new ConfiguredResets(controller, logger);
+        ConsumerResets resets = new ConsumerResets(controller, logger);
         StockOffsetTable table = new StockOffsetTable(controller, resets, mode);
         RocketMqBroker broker =
                 new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis(), hooks);
@@ -190,7 +190,7 @@ public final class Installation {
         PullOffsets pulls = new PullOffsets(controller);
         RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats, pulls);
         SentResets sent = new SentResets(table::rows, !settings.observes(), System::nanoTime);
-        ResetHooks sentResets = new ResetHooks(replicator, sent, pulls, broker.log()::isStatic, logger);
+        ResetHooks sentResets = new ResetHooks(replicator, sent, pulls, broker.log()::isStatic);
         table.onReset((row, before, after, change) -> sentResets.send(
                 row,
                 before,
@@ -198,7 +198,13 @@ public final class Installation {
                 resets.usesServerSide() ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.SENT,
                 change));
         LagTracker lag = new LagTracker(
-                table::rows, table.changes(), queues, sent, replicator::record, System::nanoTime, System::currentTimeMillis);
+                table::rows,
+                table.changes(),
+                queues,
+                sent,
+                replicator::record,
+                System::nanoTime,
+                System::currentTimeMillis);
         SavedMessages saved = new SavedMessages(settings.observes(), broker::address, replicator::record, logger);
         SurvivorHooks survivors = mechanisms.isOn(Mechanism.SURVIVORS)
                 ? new SurvivorHooks(
@@ -206,8 +212,7 @@ public final class Installation {
                         replicator,
                         new RocketMqSurvivorHost(controller, broker.log(), queues, replicator::followsEndedPolls),
                         table,
-                        saved,
-                        logger)
+                        saved)
                 : null;
         resets.onRedirect((row, offsets) -> {
             lag.reset(row, offsets);
@@ -215,8 +220,8 @@ public final class Installation {
                 survivors.reset(row, offsets);
             }
         });
-        new RequestHooks(controller, replicator, lag, heartbeats, table, resets, sentResets, pulls, logger).install();
-        new PullHook(survivors, sentResets).install(controller, replicator, logger);
+        new RequestHooks(controller, replicator, lag, heartbeats, table, resets, sentResets, pulls).install();
+        new PullHook(survivors, sentResets).install(controller, replicator);
         RuntimeInfo.show(controller, hooks, () -> {
             Map<String, String> fields = replicator.statusFields();
             fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));

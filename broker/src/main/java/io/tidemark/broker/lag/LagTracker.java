@@ -1,7 +1,6 @@
 package io.tidemark.broker.lag;
 
 import io.tidemark.broker.sync.port.BrokerOffsets;
-import java.util.Objects;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueReport;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +37,7 @@ public final class LagTracker {
     private static final long LOOKUP_MILLIS_MAX = 250;
 
     private final Supplier<Map<String, ? extends Map<Integer, Long>>> table;
-private final BrokerOffsets.Changes changes;
+    private final BrokerOffsets.Changes changes;
     private final Queues queues;
     private final FilterEvents filterEvents;
     private final SentResets resets;
@@ -45,10 +45,10 @@ private final BrokerOffsets.Changes changes;
     private final LongSupplier wallMillis;
     private final Map<String, TrackedRow> rows = new ConcurrentHashMap<>();
     private final Map<String, TrackedGroup> groups = new HashMap<>();
-private final Map<String, TopicBounds> topics = new HashMap<>();
+    private final Map<String, TopicBounds> topics = new HashMap<>();
 
-/** Whether {@link #rows} has exactly the table's rows as of the last pass. */
-private boolean hasAllRows;
+    /** Whether {@link #rows} has exactly the table's rows as of the last pass. */
+    private boolean hasAllRows;
 
     /** By group, as of the current pass. */
     private final Map<String, Subscriptions> subscriptions = new HashMap<>();
@@ -56,13 +56,14 @@ private boolean hasAllRows;
     /** @param table supplies the broker's live table */
     public LagTracker(
             Supplier<Map<String, ? extends Map<Integer, Long>>> table,
-BrokerOffsets.Changes changes, Queues queues,
+            BrokerOffsets.Changes changes,
+            Queues queues,
             SentResets resets,
             BiConsumer<String, String> history,
             LongSupplier nanoClock,
             LongSupplier wallMillis) {
-this.table = table;
-this.changes = changes;
+        this.table = table;
+        this.changes = changes;
         this.queues = queues;
         this.filterEvents = new FilterEvents(history);
         this.resets = resets;
@@ -120,8 +121,8 @@ this.changes = changes;
     /** Forgets all observations. */
     void clear() {
         rows.clear();
-groups.clear();
-hasAllRows = false;
+        groups.clear();
+        hasAllRows = false;
     }
 
     /** Makes one pass over the table, and returns its report. */
@@ -147,7 +148,7 @@ hasAllRows = false;
                 group(row, now).addRow(row.isInUse(now, hasProxy));
             }
         };
-observeRows(live, lostResets.keySet(), observe);
+        observeRows(live, lostResets.keySet(), observe);
         lagging.forEach(row -> row.setActive(isActive(row, now, hasProxy), now));
         lagging.stream()
                 .filter(row -> subscriptions(row).areAll(Subscriber.Style.PULL))
@@ -176,12 +177,18 @@ observeRows(live, lostResets.keySet(), observe);
     }
 
     /** Observes all rows that are not known to be idle. */
-    private void observeRows(Map<String, ? extends Map<Integer, Long>> live, Set<String> lostResets, BiConsumer<String, Map<Integer, Long>> observe) {
+    private void observeRows(
+            Map<String, ? extends Map<Integer, Long>> live,
+            Set<String> lostResets,
+            BiConsumer<String, Map<Integer, Long>> observe) {
         Set<String> missing = missingRows(live);
         Set<String> changed = changes.take();
         if (changed != null && hasAllRows && missing.isEmpty()) {
             topics.values().forEach(TopicBounds::refresh);
-            Stream.concat(changed.stream(), lostResets.stream()).map(rows::get).filter(Objects::nonNull).forEach(TrackedRow::wake);
+            Stream.concat(changed.stream(), lostResets.stream())
+                    .map(rows::get)
+                    .filter(Objects::nonNull)
+                    .forEach(TrackedRow::wake);
             for (TrackedRow row : rows.values()) {
                 Map<Integer, Long> positions = row.isIdle() ? null : live.get(row.key());
                 if (positions != null) {
@@ -200,8 +207,8 @@ observeRows(live, lostResets.keySet(), observe);
         if (rows.size() > groups.values().stream().mapToInt(TrackedGroup::rows).sum()) {
             rows.keySet().removeIf(key -> !live.containsKey(key) && !missing.contains(key));
         }
-hasAllRows = missing.isEmpty();
-}
+        hasAllRows = missing.isEmpty();
+    }
 
     /** The broker filters by the last heartbeat's expression, and each consumer by its own, so neither loss leaves any lag. */
     private void addFiltersTo(QueueReport report) {

@@ -11,7 +11,7 @@ final class TopicBounds {
     private final String topic;
     private int readable;
     private int writable;
-private boolean hasMoved;
+    private boolean hasMoved;
     private final Map<Integer, Queue> read = new HashMap<>();
 
     /** A queue that holds the messages from {@link #start} to before {@link #end}. */
@@ -28,26 +28,26 @@ private boolean hasMoved;
     TopicBounds(Queues queues, String topic) {
         this.queues = queues;
         this.topic = topic;
-refresh();
-}
-
-/** Reads the bounds again for the next pass. */
-void refresh() {
-    int readableBefore = readable;
-    int writableBefore = writable;
-    readable = Math.max(0, Math.min(queues.readable(topic), QueueReport.QUEUE_IDS));
-    writable = Math.min(queues.writable(topic), QueueReport.QUEUE_IDS);
-    Map<Integer, Queue> before = new HashMap<>(read);
-    read.clear();
-    hasMoved = readable != readableBefore || writable != writableBefore;
-    if (!hasMoved) {
-        before.forEach((id, old) -> hasMoved |= queue(id).end != old.end || queue(id).start != old.start);
+        refresh();
     }
-}
 
-boolean hasMoved() {
-    return hasMoved;
-}
+    /** Reads the bounds again for the next pass. */
+    void refresh() {
+        int readableBefore = readable;
+        int writableBefore = writable;
+        readable = Math.max(0, Math.min(queues.readable(topic), QueueReport.QUEUE_IDS));
+        writable = Math.min(queues.writable(topic), QueueReport.QUEUE_IDS);
+        Map<Integer, Queue> before = new HashMap<>(read);
+        read.clear();
+        hasMoved = readable != readableBefore || writable != writableBefore;
+        if (!hasMoved) {
+            before.forEach((id, old) -> hasMoved |= queue(id).end != old.end || queue(id).start != old.start);
+        }
+    }
+
+    boolean hasMoved() {
+        return hasMoved;
+    }
 
     /** Returns the number of queues that consumers read. */
     int readable() {

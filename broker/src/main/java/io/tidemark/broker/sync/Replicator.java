@@ -215,6 +215,10 @@ public final class Replicator {
         term.renewStamps(Stamps.bucketsOf(rows).or(Stamps.bucketsOf(retained)));
     }
 
+    public PluginLog logger() {
+        return context.logger;
+    }
+
     public AdminChanges adminChanges() {
         return context.inbox.adminChanges;
     }

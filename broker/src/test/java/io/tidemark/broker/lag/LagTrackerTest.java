@@ -27,7 +27,8 @@ class LagTrackerTest {
     private final FakeQueues queues = new FakeQueues();
     private long millis;
     private final LagTracker tracker = new LagTracker(
-() -> table, new ExactChanges(table),
+            () -> table,
+            new ExactChanges(table),
             queues,
             new SentResets(() -> table, true, () -> 0),
             (kind, text) -> {},

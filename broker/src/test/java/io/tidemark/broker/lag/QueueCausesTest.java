@@ -23,8 +23,14 @@ class QueueCausesTest {
     private final FakeQueues queues = new FakeQueues();
     private long seconds;
     private final SentResets resets = new SentResets(() -> table, true, () -> seconds * 1_000_000_000);
-    private final LagTracker tracker =
-            new LagTracker(() -> table, new ExactChanges(table), queues, resets, (kind, text) -> {}, () -> seconds * 1_000_000_000, () -> 0);
+    private final LagTracker tracker = new LagTracker(
+            () -> table,
+            new ExactChanges(table),
+            queues,
+            resets,
+            (kind, text) -> {},
+            () -> seconds * 1_000_000_000,
+            () -> 0);
 
     QueueCausesTest() {
         queues.end = 10;

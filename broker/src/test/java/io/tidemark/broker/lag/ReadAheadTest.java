@@ -24,7 +24,8 @@ class ReadAheadTest {
     private final List<String> history = new ArrayList<>();
     private long seconds;
     private final LagTracker tracker = new LagTracker(
-() -> table, new ExactChanges(table),
+            () -> table,
+            new ExactChanges(table),
             queues,
             new SentResets(() -> table, true, () -> 0),
             (kind, text) -> history.add(text),

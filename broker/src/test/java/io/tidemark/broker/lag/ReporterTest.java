@@ -29,7 +29,8 @@ class ReporterTest {
     private long nanos;
     private final Reporter reporter = new Reporter(
             new LagTracker(
-                    () -> Map.of("orders@billing", Map.of(0, 1L)), () -> null,
+                    () -> Map.of("orders@billing", Map.of(0, 1L)),
+                    () -> null,
                     queues,
                     new SentResets(Map::of, true, () -> 0),
                     (kind, text) -> {},

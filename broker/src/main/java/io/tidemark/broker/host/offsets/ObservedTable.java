@@ -1,10 +1,8 @@
 package io.tidemark.broker.host.offsets;
 
+import io.tidemark.broker.sync.lineage.TableMark;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import java.util.AbstractMap;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
-import io.tidemark.broker.sync.lineage.TableMark;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,6 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,27 +31,28 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
     }
 
     /** The table for the plug-in's readers, whose lookups do not count as a use of the row. */
-    final transient Map<String, ConcurrentMap<Integer, Long>> view = new AbstractMap<String, ConcurrentMap<Integer, Long>>() {
-        @Override
-        public @Nullable ConcurrentMap<Integer, Long> get(Object name) {
-            return ObservedTable.super.get(name);
-        }
+    final transient Map<String, ConcurrentMap<Integer, Long>> view =
+            new AbstractMap<String, ConcurrentMap<Integer, Long>>() {
+                @Override
+                public @Nullable ConcurrentMap<Integer, Long> get(Object name) {
+                    return ObservedTable.super.get(name);
+                }
 
-        @Override
-        public boolean containsKey(Object name) {
-            return get(name) != null;
-        }
+                @Override
+                public boolean containsKey(Object name) {
+                    return get(name) != null;
+                }
 
-        @Override
-        public Set<String> keySet() {
-            return ObservedTable.super.keySet();
-        }
+                @Override
+                public Set<String> keySet() {
+                    return ObservedTable.super.keySet();
+                }
 
-        @Override
-        public Set<Map.Entry<String, ConcurrentMap<Integer, Long>>> entrySet() {
-            return ObservedTable.super.entrySet();
-        }
-    };
+                @Override
+                public Set<Map.Entry<String, ConcurrentMap<Integer, Long>>> entrySet() {
+                    return ObservedTable.super.entrySet();
+                }
+            };
 
     private final transient Object manager;
     private final transient UsedRows used;
@@ -64,13 +65,13 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
     private transient volatile BiConsumer<String, Map<Integer, Long>> beforeCopy = (row, positions) -> {};
 
     ObservedTable(Object manager, Map<String, ConcurrentMap<Integer, Long>> loaded, LongSupplier nanoClock) {
- this.used = new UsedRows(nanoClock);
+        this.used = new UsedRows(nanoClock);
         this.manager = manager;
         super.putAll(loaded);
     }
 
     void onSave(SaveListener saves) {
-listener = saves;
+        listener = saves;
     }
 
     void beforeCopies(BiConsumer<String, Map<Integer, Long>> editor) {
@@ -135,8 +136,10 @@ listener = saves;
     @Override
     public Set<Map.Entry<String, ConcurrentMap<Integer, Long>>> entrySet() {
         SaveListener saves = Thread.holdsLock(manager) ? listener : null;
-return saves == null ? super.entrySet() : saves.beforeSave(this::snapshot).entrySet();
-}
+        return saves == null
+                ? super.entrySet()
+                : saves.beforeSave(this::snapshot).entrySet();
+    }
 
     /** Reads the mark last, so that it has the stamp of each reset that has ended before its row was read. */
     private Map<String, ConcurrentMap<Integer, Long>> snapshot() {

@@ -90,7 +90,7 @@ public final class StockOffsetTable implements BrokerOffsets {
                     return rows;
                 } catch (RuntimeException | Error e) {
                     replicator.failed("saves of offsets", e);
-return table.view;
+                    return table.view;
                 }
             });
         }

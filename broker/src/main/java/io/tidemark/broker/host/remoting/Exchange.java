@@ -7,9 +7,7 @@ import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +21,7 @@ public final class Exchange {
     public final ChannelHandlerContext connection;
     public final RemotingCommand request;
 
-    private final NettyRequestProcessor processor;
-    private final Executor executor;
+    private final StockProcessor stock;
     private final Replicator replicator;
     private final PluginLog logger;
 
@@ -38,19 +35,18 @@ public final class Exchange {
         RemotingCommand handle(Exchange exchange) throws Exception;
     }
 
-    public Exchange(
-            ChannelHandlerContext connection,
-            RemotingCommand request,
-            NettyRequestProcessor processor,
-            Executor executor,
-            Replicator replicator,
-            PluginLog logger) {
+    private Exchange(
+            ChannelHandlerContext connection, RemotingCommand request, StockProcessor stock, Replicator replicator) {
         this.connection = connection;
         this.request = request;
-        this.processor = processor;
-        this.executor = executor;
+        this.stock = stock;
         this.replicator = replicator;
-        this.logger = logger;
+        this.logger = replicator.logger();
+    }
+
+    /** Returns a wrapper that passes each request to a handler. */
+    public static StockProcessor.Wrapper wrapper(StockProcessor stock, Replicator replicator, Handler handler) {
+        return (connection, request) -> new Exchange(connection, request, stock, replicator).handle(handler);
     }
 
     public static boolean succeeded(@Nullable RemotingCommand response) {
@@ -61,7 +57,7 @@ public final class Exchange {
     @Nullable
     public RemotingCommand process() throws Exception {
         processing = true;
-        stockResponse = processor.processRequest(connection, request);
+        stockResponse = stock.processor.processRequest(connection, request);
         processing = false;
         processed = true;
         return stockResponse;
@@ -69,7 +65,7 @@ public final class Exchange {
 
     /** Runs a handler. If the plug-in's part fails, the request is served as on a stock broker, unless that is strict. */
     @Nullable
-    public RemotingCommand handle(Handler handler) throws Exception {
+    private RemotingCommand handle(Handler handler) throws Exception {
         try {
             replicator.checkRole();
             return handler.handle(this);
@@ -102,7 +98,7 @@ public final class Exchange {
 
     private void schedule(Handler handler) {
         try {
-            executor.execute(() -> handleAndRespond(handler));
+            stock.executor.execute(() -> handleAndRespond(handler));
         } catch (RejectedExecutionException e) {
             logger.error("dropped a delayed request with code=" + request.getCode() + "; the client will retry", e);
         }

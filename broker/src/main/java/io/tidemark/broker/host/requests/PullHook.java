@@ -5,17 +5,14 @@ import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.survivor.Correction;
 import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.sync.Replicator;
-import io.tidemark.broker.sync.port.PluginLog;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.jspecify.annotations.Nullable;
 
 /** The one wrapper of pulls. It reads a pull's fields once, and only while survivors or resets need them. Thread-safe. */
 public final class PullHook {
     static final int FLAG_COMMIT = 0x1;
-
-    private static final int PULL_MESSAGE = 11;
-    private static final int LITE_PULL_MESSAGE = 361;
 
     private final @Nullable SurvivorHooks survivors;
     private final ResetHooks resets;
@@ -25,14 +22,11 @@ public final class PullHook {
         this.resets = resets;
     }
 
-    public void install(BrokerController controller, Replicator replicator, PluginLog logger) {
-        Exchange.Handler handler = this::pull;
-        for (int code : new int[] {PULL_MESSAGE, LITE_PULL_MESSAGE}) {
+    public void install(BrokerController controller, Replicator replicator) {
+        for (int code : new int[] {RequestCode.PULL_MESSAGE, RequestCode.LITE_PULL_MESSAGE}) {
             for (StockProcessor stock : StockProcessor.of(controller, code)) {
                 if (!stock.isFallback) {
-                    stock.wrap((connection, request) -> new Exchange(
-                                    connection, request, stock.processor, stock.executor, replicator, logger)
-                            .handle(handler));
+                    stock.wrap(Exchange.wrapper(stock, replicator, this::pull));
                 }
             }
         }

@@ -10,7 +10,6 @@ import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
-import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.CommitListener;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.Map;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.store.config.BrokerRole;
 import org.jspecify.annotations.Nullable;
 
@@ -28,19 +28,6 @@ import org.jspecify.annotations.Nullable;
  * work, on their own executors. A wrapper that must wait returns no response, and writes the response later.
  */
 public final class RequestHooks {
-    private static final int QUERY_CONSUMER_OFFSET = 14;
-    private static final int UPDATE_CONSUMER_OFFSET = 15;
-    private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
-    private static final int GET_MAX_OFFSET = 30;
-    private static final int HEART_BEAT = 34;
-    private static final int DELETE_SUBSCRIPTIONGROUP = 207;
-    private static final int GET_CONSUME_STATS = 208;
-    private static final int DELETE_TOPIC_IN_BROKER = 215;
-    private static final int INVOKE_BROKER_TO_RESET_OFFSET = 222;
-    private static final int CLONE_GROUP_OFFSET = 314;
-    private static final int DELETE_TOPIC_IN_BROKER_LIST = 5_002;
-    private static final int DELETE_SUBSCRIPTION_GROUP_LIST = 5_003;
-    private static final int POP_MESSAGE = 200_050;
 
     private final BrokerController controller;
     private final Replicator replicator;
@@ -50,7 +37,6 @@ public final class RequestHooks {
     private final ConsumerResets resets;
     private final ResetHooks sentResets;
     private final AdminHooks admin;
-    private final PluginLog logger;
 
     public RequestHooks(
             BrokerController controller,
@@ -60,8 +46,7 @@ public final class RequestHooks {
             BrokerOffsets offsets,
             ConsumerResets resets,
             ResetHooks sentResets,
-            PullOffsets pulls,
-            PluginLog logger) {
+            PullOffsets pulls) {
         this.controller = controller;
         this.replicator = replicator;
         this.lag = lag;
@@ -70,7 +55,6 @@ public final class RequestHooks {
         this.resets = resets;
         this.sentResets = sentResets;
         this.admin = new AdminHooks(controller, replicator, offsets, sentResets, pulls);
-        this.logger = logger;
     }
 
     /** Wraps the processors of both of the broker's ports. If it fails, it has wrapped none. */
@@ -78,53 +62,49 @@ public final class RequestHooks {
         List<Runnable> registrations = new ArrayList<>();
         handlers().forEach((code, handler) -> {
             for (StockProcessor stock : StockProcessor.of(controller, code)) {
-                if (!stock.isFallback || code != POP_MESSAGE) {
-                    registrations.add(() -> stock.wrap(wrapper(stock, handler)));
+                if (!stock.isFallback || code != RequestCode.POP_MESSAGE) {
+                    registrations.add(() -> stock.wrap(Exchange.wrapper(stock, replicator, handler)));
                 }
             }
         });
         Object polls = Symbol.POP_POLLS.call(Symbol.POP_PROCESSOR.call(controller));
         if (polls != null) {
             // A POP request that has waited for a message resumes here, and not at its port.
-            StockProcessor stock = StockProcessor.of(controller, POP_MESSAGE).get(0);
-            Symbol.WOKEN_POPS.set(
-                    polls, stock.wrapped(wrapper(stock, woken -> rejectsPops() ? notMaster() : woken.process())));
+            StockProcessor stock =
+                    StockProcessor.of(controller, RequestCode.POP_MESSAGE).get(0);
+            Exchange.Handler resume = woken -> rejectsPops() ? notMaster() : woken.process();
+            Symbol.WOKEN_POPS.set(polls, stock.wrapped(Exchange.wrapper(stock, replicator, resume)));
         }
         registrations.forEach(Runnable::run);
     }
 
     private Map<Integer, Exchange.Handler> handlers() {
         Map<Integer, Exchange.Handler> handlers = new HashMap<>();
-        handlers.put(QUERY_CONSUMER_OFFSET, this::query);
-        handlers.put(UPDATE_CONSUMER_OFFSET, this::commit);
-        handlers.put(POP_MESSAGE, this::pop);
-        handlers.put(HEART_BEAT, this::heartbeat);
+        handlers.put(RequestCode.QUERY_CONSUMER_OFFSET, this::query);
+        handlers.put(RequestCode.UPDATE_CONSUMER_OFFSET, this::commit);
+        handlers.put(RequestCode.POP_MESSAGE, this::pop);
+        handlers.put(RequestCode.HEART_BEAT, this::heartbeat);
 
-        handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, admin::searchOffset);
-        handlers.put(GET_MAX_OFFSET, admin::lookUp);
-        handlers.put(GET_CONSUME_STATS, admin::consumeStats);
-        handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
-        handlers.put(CLONE_GROUP_OFFSET, admin::cloneGroup);
+        handlers.put(RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, admin::searchOffset);
+        handlers.put(RequestCode.GET_MAX_OFFSET, admin::lookUp);
+        handlers.put(RequestCode.GET_CONSUME_STATS, admin::consumeStats);
+        handlers.put(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
+        handlers.put(RequestCode.CLONE_GROUP_OFFSET, admin::cloneGroup);
         handlers.put(
-                DELETE_SUBSCRIPTIONGROUP,
+                RequestCode.DELETE_SUBSCRIPTIONGROUP,
                 exchange -> admin.deleteGroups(exchange, DeleteRequest.ofHeader(exchange, "groupName")));
         handlers.put(
-                DELETE_TOPIC_IN_BROKER,
+                RequestCode.DELETE_TOPIC_IN_BROKER,
                 exchange -> admin.deleteTopics(exchange, DeleteRequest.ofHeader(exchange, "topic")));
         handlers.put(
-                DELETE_SUBSCRIPTION_GROUP_LIST,
+                RequestCode.DELETE_SUBSCRIPTION_GROUP_LIST,
                 exchange -> admin.deleteGroups(
                         exchange, DeleteRequest.ofBody(exchange.request.getBody(), "groupNameList")));
         handlers.put(
-                DELETE_TOPIC_IN_BROKER_LIST,
+                RequestCode.DELETE_TOPIC_IN_BROKER_LIST,
                 exchange ->
                         admin.deleteTopics(exchange, DeleteRequest.ofBody(exchange.request.getBody(), "topicList")));
         return handlers;
-    }
-
-    private StockProcessor.Wrapper wrapper(StockProcessor stock, Exchange.Handler handler) {
-        return (connection, request) ->
-                new Exchange(connection, request, stock.processor, stock.executor, replicator, logger).handle(handler);
     }
 
     private @Nullable RemotingCommand query(Exchange exchange) throws Exception {

@@ -6,7 +6,6 @@ import io.tidemark.broker.lag.SentResets;
 import io.tidemark.broker.lag.SentResets.Commit;
 import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.sync.Replicator;
-import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.AdminCommand;
@@ -24,20 +23,13 @@ public final class ResetHooks {
     private final SentResets resets;
     private final PullOffsets pulls;
     private final Predicate<String> isStaticTopic;
-    private final PluginLog logger;
 
-    public ResetHooks(
-            Replicator replicator,
-            SentResets resets,
-            PullOffsets pulls,
-            Predicate<String> isStaticTopic,
-            PluginLog logger) {
+    public ResetHooks(Replicator replicator, SentResets resets, PullOffsets pulls, Predicate<String> isStaticTopic) {
 
         this.replicator = replicator;
         this.resets = resets;
         this.pulls = pulls;
         this.isStaticTopic = isStaticTopic;
-        this.logger = logger;
     }
 
     /** Whether pulls need not be reported at the moment. */
@@ -111,8 +103,10 @@ public final class ResetHooks {
 
     private void recordLoss(Exchange exchange, String row, int queueId, long offset) {
         long target = resets.target(row, queueId);
-        logger.warn("a consumer has ignored the reset of " + row + " queueId=" + queueId + " to offset=" + target
-                + ", and continues at offset=" + offset + "; stop the group's consumers, and reset it again");
+        replicator
+                .logger()
+                .warn("a consumer has ignored the reset of " + row + " queueId=" + queueId + " to offset=" + target
+                        + ", and continues at offset=" + offset + "; stop the group's consumers, and reset it again");
         AdminCommand loss = AdminSession.of(exchange.connection.channel())
                 .single(AdminCommand.Kind.REWIND, "reset lost: the consumer kept its own offset");
         try (AdminChanges.Request request = replicator.adminChanges().begin(row::equals)) {

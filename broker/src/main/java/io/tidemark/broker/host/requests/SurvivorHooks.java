@@ -14,32 +14,21 @@ import io.tidemark.broker.survivor.SavedMessages;
 import io.tidemark.broker.survivor.Survivors;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
-import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.RowNames;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 
 /** Shows consumers' requests to {@link Survivors}, and carries out its corrections. These wrappers enclose the {@link RequestHooks}. */
 public final class SurvivorHooks {
-
-    private static final int QUERY_CONSUMER_OFFSET = 14;
-    private static final int UPDATE_CONSUMER_OFFSET = 15;
-    private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
-    private static final int GET_MAX_OFFSET = 30;
-    private static final int GET_MIN_OFFSET = 31;
-    private static final int INVOKE_BROKER_TO_RESET_OFFSET = 222;
-
-    private static final int PULL_NOT_FOUND = 19;
-    private static final int PULL_RETRY_IMMEDIATELY = 20;
-    private static final int PULL_OFFSET_MOVED = 21;
 
     private static final int FLAG_SUBSCRIPTION = 0x4;
     private static final int FLAG_LITE_PULL = 0x10;
@@ -54,45 +43,37 @@ public final class SurvivorHooks {
     private final BrokerOffsets offsets;
     private final SavedMessages saved;
     private final Survivors survivors;
-    private final PluginLog logger;
 
     public SurvivorHooks(
             BrokerController controller,
             Replicator replicator,
             RocketMqSurvivorHost host,
             BrokerOffsets offsets,
-            SavedMessages saved,
-            PluginLog logger) {
+            SavedMessages saved) {
         this.offsets = offsets;
         this.controller = controller;
         this.replicator = replicator;
         this.host = host;
         this.saved = saved;
         this.survivors = new Survivors(host, saved, System::nanoTime);
-        this.logger = logger;
     }
 
     /** Wraps the processors. */
     public void install() {
 
-        Map<Integer, Exchange.Handler> handlers = new HashMap<>();
-
-        handlers.put(QUERY_CONSUMER_OFFSET, this::query);
-        handlers.put(UPDATE_CONSUMER_OFFSET, this::commit);
-        handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, this::lookUp);
-        handlers.put(GET_MAX_OFFSET, this::lookUp);
-        handlers.put(GET_MIN_OFFSET, this::lookUp);
-        handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
-        handlers.forEach(this::wrap);
+        wrap(RequestCode.QUERY_CONSUMER_OFFSET, this::query);
+        wrap(RequestCode.UPDATE_CONSUMER_OFFSET, this::commit);
+        wrap(RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, this::lookUp);
+        wrap(RequestCode.GET_MAX_OFFSET, this::lookUp);
+        wrap(RequestCode.GET_MIN_OFFSET, this::lookUp);
+        wrap(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
     }
 
     private void wrap(int code, Exchange.Handler handler) {
         Exchange.Handler unlessIdle = exchange -> survivors.isIdle() ? exchange.process() : handler.handle(exchange);
         for (StockProcessor inner : StockProcessor.of(controller, code)) {
 
-            inner.wrap((connection, request) -> new Exchange(
-                            connection, request, inner.processor, inner.executor, replicator, logger)
-                    .handle(unlessIdle));
+            inner.wrap(Exchange.wrapper(inner, replicator, unlessIdle));
         }
     }
 
@@ -150,8 +131,10 @@ public final class SurvivorHooks {
         }
         boolean waits = correction.action == Correction.Action.WAIT;
         int code = waits
-                ? PULL_NOT_FOUND
-                : correction.action == Correction.Action.RESTART ? PULL_OFFSET_MOVED : PULL_RETRY_IMMEDIATELY;
+                ? ResponseCode.PULL_NOT_FOUND
+                : correction.action == Correction.Action.RESTART
+                        ? ResponseCode.PULL_OFFSET_MOVED
+                        : ResponseCode.PULL_RETRY_IMMEDIATELY;
         RemotingCommand response =
                 RemotingCommand.createResponseCommand(code, "the offset counts messages that this master never got");
         response.addExtField("nextBeginOffset", Long.toString(correction.offset));
@@ -192,7 +175,7 @@ public final class SurvivorHooks {
         Object offset = Symbol.FOUND_OFFSET.call(header);
         String topic = exchange.field("topic");
         int queueId = (int) exchange.number("queueId");
-        if (offset != null && exchange.request.getCode() == GET_MIN_OFFSET) {
+        if (offset != null && exchange.request.getCode() == RequestCode.GET_MIN_OFFSET) {
             survivors.lookUps(connection(exchange)).askedForStart(topic, queueId);
         } else if (offset != null) {
             survivors.lookUps(connection(exchange)).found(topic, queueId, (Long) offset);

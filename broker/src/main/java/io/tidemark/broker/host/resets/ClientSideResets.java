@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A Java client sleeps for 10 s per request, on a thread that also completes its own requests. More requests make those time out, and
  * it reconnects. So it is known by its id, and gets no second request for a queue before its query, which returns the latest offset.
  */
-final class ClientSideResets implements ConsumerResets {
+final class ClientSideResets {
     private static final int RESET_CONSUMER_CLIENT_OFFSET = 220;
 
     /**
@@ -79,8 +79,7 @@ final class ClientSideResets implements ConsumerResets {
         this.logger = logger;
     }
 
-    @Override
-    public void redirect(String row, Map<Integer, Long> offsets) {
+    void redirect(String row, Map<Integer, Long> offsets) {
         offsets.forEach((queueId, offset) -> pending.put(ConsumerResets.key(row, queueId), next(row, queueId, offset)));
         // POP uses the broker's table of resets even if pulls do not.
         offsets.forEach((queueId, offset) -> Symbol.ASSIGN_RESET.call(
@@ -104,8 +103,7 @@ final class ClientSideResets implements ConsumerResets {
     }
 
     /** Also notifies the consumers that have connected since the reset, as they do after a restart of the broker. */
-    @Override
-    public boolean isPending(String row, int queueId) {
+    boolean isPending(String row, int queueId) {
         Pending reset = pending.get(ConsumerResets.key(row, queueId));
         if (reset == null || reset.isExpired()) {
             if (reset != null && !reset.notified.isEmpty()) {
@@ -136,24 +134,21 @@ final class ClientSideResets implements ConsumerResets {
         }
     }
 
-    @Override
-    public void cancel(String row, int queueId) {
+    void cancel(String row, int queueId) {
         pending.remove(ConsumerResets.key(row, queueId));
         Symbol.ERASE_RESET.call(
                 controller.getConsumerOffsetManager(), RowNames.topic(row), RowNames.group(row), queueId);
     }
 
     /** mqadmin resets a stopped group with synchronous commits, and that reset replaces the earlier one. */
-    @Override
-    public void afterSynchronousCommit(String row, int queueId) {
+    void afterSynchronousCommit(String row, int queueId) {
         if (pending.containsKey(ConsumerResets.key(row, queueId))
                 && consumers(row).isEmpty()) {
             cancel(row, queueId);
         }
     }
 
-    @Override
-    public void beforeQuery(BrokerOffsets table, String row, int queueId) {
+    void beforeQuery(BrokerOffsets table, String row, int queueId) {
         unqueried.remove(ConsumerResets.key(row, queueId));
         pending.computeIfPresent(ConsumerResets.key(row, queueId), (position, reset) -> {
             table.commit(row, queueId, reset.offset);

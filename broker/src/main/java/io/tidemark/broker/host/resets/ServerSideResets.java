@@ -8,9 +8,10 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.jspecify.annotations.Nullable;
 
 /** Resets with {@code useServerSideResetOffset}: the broker redirects the next pull or POP of each queue. */
-final class ServerSideResets implements ConsumerResets {
+final class ServerSideResets {
     private final BrokerController controller;
     private final ConsumerOffsetManager manager;
 
@@ -22,8 +23,7 @@ final class ServerSideResets implements ConsumerResets {
         this.manager = controller.getConsumerOffsetManager();
     }
 
-    @Override
-    public void redirect(String row, Map<Integer, Long> offsets) {
+    void redirect(String row, Map<Integer, Long> offsets) {
         String topic = RowNames.topic(row);
         String group = RowNames.group(row);
         if (Symbol.LOCAL_POP_RECORDS.isTrue(controller.getBrokerConfig())) {
@@ -40,23 +40,23 @@ final class ServerSideResets implements ConsumerResets {
         });
     }
 
-    @Override
-    public boolean isPending(String row, int queueId) {
+    /** Returns the offset that no consumer has picked up yet, or null. */
+    @Nullable
+    Long pendingOffset(String row, int queueId) {
         String topic = RowNames.topic(row);
         String group = RowNames.group(row);
         List<Object> key = ConsumerResets.key(row, queueId);
         // A different offset means that a later reset at the broker has replaced the plug-in's.
-        boolean pending = manager.hasOffsetReset(topic, group, queueId)
+        boolean pending = assigned.containsKey(key)
+                && manager.hasOffsetReset(topic, group, queueId)
                 && Objects.equals(assigned.get(key), manager.queryOffset(group, topic, queueId));
         if (!pending) {
             assigned.remove(key);
         }
-        return pending;
+        return assigned.get(key);
     }
 
-    @Override
-    public void cancel(String row, int queueId) {
+    void forget(String row, int queueId) {
         assigned.remove(ConsumerResets.key(row, queueId));
-        manager.queryThenEraseResetOffset(RowNames.topic(row), RowNames.group(row), queueId);
     }
 }

@@ -12,7 +12,8 @@ public interface BrokerOffsets {
     /** Lets one reader skip the table's idle rows. Not thread-safe. */
     interface Changes {
         /** Returns at least the rows that have changed since the last call. Returns null if any row may have changed, come or gone. */
-        @Nullable Set<String> take();
+        @Nullable
+        Set<String> take();
     }
 
     /** Follows the changes from now on. */

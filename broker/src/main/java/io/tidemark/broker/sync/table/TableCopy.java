@@ -1,8 +1,5 @@
 package io.tidemark.broker.sync.table;
 
-import java.util.HashSet;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.wire.Row;
 import java.util.ArrayList;
@@ -10,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +109,7 @@ public final class TableCopy {
     /** Creates an empty copy. */
     public TableCopy(BrokerOffsets offsets) {
         this.offsets = offsets;
-this.tableChanges = offsets.changes();
+        this.tableChanges = offsets.changes();
     }
 
     /** Returns a copy of the broker's current table. */
@@ -120,8 +120,8 @@ this.tableChanges = offsets.changes();
                 copy.put(name, copy.current(name));
             }
         });
-copy.suspects = new HashSet<>();
-return copy;
+        copy.suspects = new HashSet<>();
+        return copy;
     }
 
     /** Copies a row without sorting if its queue ids are 0 to size - 1, as in nearly all rows. */
@@ -211,7 +211,10 @@ return copy;
         Set<String> changed = tableChanges.take();
         List<String> names = changed == null || suspects == null || changed.size() > rows.size() / 2
                 ? compareAll()
-                : Stream.concat(suspects.stream(), changed.stream()).filter(this::differs).distinct().collect(Collectors.toList());
+                : Stream.concat(suspects.stream(), changed.stream())
+                        .filter(this::differs)
+                        .distinct()
+                        .collect(Collectors.toList());
         suspects = new HashSet<>(names);
         return names;
     }
@@ -314,14 +317,14 @@ return copy;
     }
 
     private void put(String name, Entry entry) {
-edit(name);
-Entry old = entry.queueIds.length == 0 ? rows.remove(name) : rows.put(name, entry);
+        edit(name);
+        Entry old = entry.queueIds.length == 0 ? rows.remove(name) : rows.put(name, entry);
         positions += entry.queueIds.length - (old == null ? 0 : old.queueIds.length);
     }
 
     /** Records one position, or its absence. */
     public void set(String name, int queueId, @Nullable Long offset) {
-Entry known = edit(name);
+        Entry known = edit(name);
         int at = known == null ? -1 : Arrays.binarySearch(known.queueIds, queueId);
         if (known != null && at >= 0 && offset != null) {
             known.offsets[at] = offset;
@@ -355,7 +358,7 @@ Entry known = edit(name);
 
     /** Makes the next comparison report these positions, even if they are unchanged. */
     public void resend(String name, Collection<Integer> queueIds) {
-Entry known = edit(name);
+        Entry known = edit(name);
         for (int queueId : queueIds) {
             int at = known == null ? -1 : Arrays.binarySearch(known.queueIds, queueId);
             if (known != null && at >= 0) {
@@ -366,7 +369,7 @@ Entry known = edit(name);
 
     /** Makes the next comparison report the whole row as a replacement, if the copy has the row. */
     public void resendRow(String name) {
-Entry known = edit(name);
+        Entry known = edit(name);
         if (known != null) {
             known.resend = true;
         }

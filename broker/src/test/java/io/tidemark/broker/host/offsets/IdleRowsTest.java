@@ -43,7 +43,8 @@ final class IdleRowsTest {
     @Test
     void aCopyThatSkipsIdleRowsFindsWhatAFullScanFinds() {
         Random random = new Random(1);
-        List<TableCopy> copies = List.of(TableCopy.of(offsets(table::changes)), TableCopy.of(offsets(() -> () -> null)));
+        List<TableCopy> copies =
+                List.of(TableCopy.of(offsets(table::changes)), TableCopy.of(offsets(() -> () -> null)));
         for (long step = 0; step < 50_000; step++) {
             String name = "t" + random.nextInt(40) + "@g";
             switch (random.nextInt(30)) {
@@ -56,11 +57,17 @@ final class IdleRowsTest {
                 case 6 -> copies.forEach(copy -> copy.resend(name, Set.of(0)));
                 case 7 -> copies.forEach(copy -> copy.set(name, 0, 7L));
                 case 8 -> copies.forEach(copy -> copy.put(name, new TreeMap<>()));
-                case 9, 10, 11 -> Objects.requireNonNullElse(table.get(name), row(0)).put(0, step);
+                case 9, 10, 11 ->
+                    Objects.requireNonNullElse(table.get(name), row(0)).put(0, step);
                 case 12 -> seconds += random.nextInt(20);
                 case 13, 14, 15, 16 -> seconds++;
-                case 17, 18 -> assertEquals(copies.get(1).countChanges(), copies.get(0).countChanges(), "step " + step);
-                default -> assertEquals(copies.get(1).takeChanges().keySet(), copies.get(0).takeChanges().keySet(), "step " + step);
+                case 17, 18 ->
+                    assertEquals(copies.get(1).countChanges(), copies.get(0).countChanges(), "step " + step);
+                default ->
+                    assertEquals(
+                            copies.get(1).takeChanges().keySet(),
+                            copies.get(0).takeChanges().keySet(),
+                            "step " + step);
             }
         }
     }
