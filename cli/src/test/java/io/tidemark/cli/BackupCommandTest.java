@@ -81,6 +81,26 @@ class BackupCommandTest {
     }
 
     @Test
+    void aSeriesDeletesOnlyItsOwnClustersBackups() throws IOException {
+        backup = directory;
+        Path foreign = directory.resolve("offsets-20200101T000000Z.json");
+        assertThat(new OffsetSnapshotWriter()
+                        .write(new OffsetTable().freeze(), new SnapshotOrigin("other", "n1"), foreign)
+                        .bytes())
+                .isPositive();
+        Path oldest = Files.write(directory.resolve("offsets-20200102T000000Z.json"), table);
+        Path previous = Files.write(directory.resolve("offsets-20200103T000000Z.json"), table);
+        Path unreadable = Files.createFile(directory.resolve("offsets-20200104T000000Z.json"));
+
+        CommandRun result = backUp("--keep 2");
+
+        assertThat(List.of(foreign, oldest, previous, unreadable))
+                .filteredOn(Files::notExists)
+                .containsExactly(oldest);
+        assertThat(result.err()).contains("keeps 2 files");
+    }
+
+    @Test
     void restartsOnTheNextNodeWhenTheTransferBreaks() {
         follower.endsBefore = 2 * PART_BYTES;
 

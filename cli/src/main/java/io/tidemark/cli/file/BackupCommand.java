@@ -69,7 +69,7 @@ public final class BackupCommand implements Callable<Integer> {
             names = "--keep",
             paramLabel = "N",
             description =
-                    "For scheduled backups: name the file by the time, delete all but the latest N, and report the success for the alert on old backups.")
+                    "For scheduled backups: name the file by the time, delete all but this cluster's latest N, and report the success for the alert on old backups.")
     private Optional<Integer> keep = Optional.empty();
 
     @Option(names = "--overwrite", description = "Replace an existing file.")
@@ -104,7 +104,7 @@ public final class BackupCommand implements Callable<Integer> {
             Supplied supplied = file.write(part -> copyFromAny(client, nodes, part));
             backup = supplied.backup();
             if (series.isPresent()) {
-                series.get().trim(path);
+                series.get().trim(path, backup.origin().clusterId(), terminal::say);
                 confirm(client, supplied);
             }
         }

@@ -1,5 +1,6 @@
 package io.tidemark.cli.file;
 
+import io.tidemark.core.report.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A directory that keeps the latest backups, which are named by their time in UTC. */
@@ -20,18 +22,25 @@ record BackupSeries(Path directory, int kept) {
         return directory.resolve("offsets-" + TIME.format(Instant.now()) + ".json");
     }
 
-    /** Deletes the oldest backups. The latest one stays even if the clock has gone back. */
-    void trim(Path latest) throws IOException {
-        List<Path> old;
+    /** Deletes a cluster's oldest backups, and no other file. The latest one stays even if the clock has gone back. */
+    void trim(Path latest, String clusterId, Consumer<String> warnings) throws IOException {
+        List<Path> earlier;
         try (Stream<Path> files = Files.list(directory)) {
-            old = files.filter(file ->
+            earlier = files.filter(file ->
                             !file.equals(latest) && file.toFile().getName().matches("offsets-\\d{8}T\\d{6}Z\\.json"))
                     .sorted(Comparator.reverseOrder())
-                    .skip(kept - 1L)
                     .toList();
         }
-        for (Path file : old) {
+        List<Path> own = earlier.stream()
+                .filter(file -> clusterId.equals(VerifiedFile.verify(file).clusterId()))
+                .toList();
+        for (Path file : own.stream().skip(kept - 1L).toList()) {
             Files.deleteIfExists(file);
+        }
+        if (own.size() < earlier.size()) {
+            warnings.accept(
+                    "Warning: " + directory + " keeps " + Words.count(earlier.size() - own.size(), "file")
+                            + " of another cluster, or unreadable. 'tidemark verify' shows which; delete them when you no longer need them.");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.cli.file;
 
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.exit.FileFailure;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -69,6 +70,12 @@ public final class NewFile {
             return result;
         } catch (FileAlreadyExistsException e) {
             throw new CommandFailedException(ExitCode.FAILED, taken(path), e);
+        } catch (IOException e) {
+            throw new CommandFailedException(
+                    ExitCode.FAILED,
+                    "cannot write " + path + ": " + FileFailure.describe(e)
+                            + ". Check its directory's free space and permissions.",
+                    e);
         } finally {
             Files.deleteIfExists(part);
         }
