@@ -7,8 +7,7 @@ import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TlsOptions;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.core.file.SecretFile;
-import io.tidemark.core.tls.PemException;
-import io.tidemark.core.tls.PemFile;
+import io.tidemark.core.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,8 +39,26 @@ final class BrokerAccess {
     @Option(
             names = "--broker-tls-ca",
             paramLabel = "FILE",
-            description = "Connect to brokers with TLS, and trust the CA certificates in this file.")
+            description =
+                    "Connect to brokers with TLS, and trust the CA certificates in this file. As in mqadmin, host names are not verified.")
     private @Nullable Path authorities;
+
+    @Option(
+            names = "--broker-tls-cert",
+            paramLabel = "FILE",
+            description = "The client certificate for brokers that require one.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--broker-tls-key", paramLabel = "FILE", description = "That certificate's private key.")
+    private @Nullable Path key;
+
+    @Option(
+            names = "--broker-tls-password-file",
+            paramLabel = "FILE",
+            description = "A file that contains only that key's password.")
+    private @Nullable Path passwordFile;
+
+    private @Nullable String password;
 
     /** Cached, because the secret may come from a pipe that can be read only once. Null until it is read. */
     private @Nullable Credentials credentials;
@@ -61,17 +78,30 @@ final class BrokerAccess {
                 throw new ParameterException(spec.commandLine(), e.getMessage(), e);
             }
         }
-        if (authorities != null) {
-            try {
-                PemFile.read(authorities).certificates();
-            } catch (PemException e) {
-                throw new ParameterException(spec.commandLine(), e.getMessage(), e);
-            }
+        try {
+            return BrokerQueues.open(broker, timeout, tls(), Optional.ofNullable(credentials));
+        } catch (IllegalArgumentException unusableFile) {
+            throw new ParameterException(spec.commandLine(), unusableFile.getMessage(), unusableFile);
         }
-        return BrokerQueues.open(
-                broker,
-                timeout,
-                Optional.ofNullable(authorities).map(TlsOptions::trusting),
-                Optional.ofNullable(credentials));
+    }
+
+    /** A certificate from RocketMQ's guide names no host, and a broker reports only its IP address. */
+    private Optional<TlsOptions> tls() throws IOException {
+        if (certificate == null && key == null) {
+            return Optional.ofNullable(authorities)
+                    .map(file -> TlsOptions.trusting(file).withoutHostNameVerification());
+        } else if (certificate == null || key == null || authorities == null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "a client certificate needs --broker-tls-cert, --broker-tls-key and --broker-tls-ca");
+        }
+        if (password == null) {
+            password = passwordFile == null
+                    ? ""
+                    : String.join("\n", TextFile.lines(passwordFile)).strip();
+        }
+        return Optional.of(TlsOptions.trusting(authorities)
+                .withoutHostNameVerification()
+                .withCertificate(certificate, key, password));
     }
 }

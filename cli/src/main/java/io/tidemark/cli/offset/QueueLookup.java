@@ -242,11 +242,13 @@ final class QueueLookup {
     }
 
     private static CommandFailedException lookupFailed(BrokerStatus broker, TidemarkException cause) {
+        // The client's remedy follows the cause in parentheses, and is meant for Tidemark's nodes.
+        String failure = String.valueOf(cause.getMessage()).replaceFirst("\\): (if the|the|check that a) node.*", ")");
         return new CommandFailedException(
                 FailureReport.exitCode(cause),
-                "cannot look up offsets on " + broker.name() + ": " + new FreeText(String.valueOf(cause.getMessage()))
+                "cannot look up offsets on " + broker.name() + ": " + new FreeText(failure)
                         + ". Nothing was changed. This host must be able to reach " + new FreeText(broker.owner())
-                        + ". A broker with ACL needs --broker-access-key, and one that enforces TLS needs --broker-tls-ca.",
+                        + ". A broker with ACL needs --broker-access-key. One that enforces TLS needs --broker-tls-ca, and may need --broker-tls-cert and --broker-tls-key.",
                 cause);
     }
 }

@@ -128,7 +128,7 @@ public final class PemFile {
             EncryptedPrivateKeyInfo key = new EncryptedPrivateKeyInfo(encrypted);
             AlgorithmParameters parameters = key.getAlgParameters();
             // The JDK names a PBES2 cipher after its parameters, because "PBES2" alone identifies no algorithm.
-            String algorithm = String.valueOf(parameters);
+            String algorithm = key.getAlgName().startsWith("PBEWith") ? key.getAlgName() : String.valueOf(parameters);
             SecretKey secret =
                     SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray()));
             Cipher cipher = Cipher.getInstance(algorithm);

@@ -46,10 +46,12 @@ class PemFileTest {
         assertThat(new IdentityFiles(both, both, "").read().chain()).hasSize(2);
     }
 
-    @Test
-    void anEncryptedKeyNeedsItsPassword() throws Exception {
+    /** RocketMQ's guide encrypts keys with -v1. */
+    @ParameterizedTest
+    @CsvSource({"-v2 aes256", "-v1 PBE-SHA1-3DES"})
+    void anEncryptedKeyNeedsItsPassword(String cipher) throws Exception {
         certify("node", "rsa:2048");
-        openssl("pkcs8 -topk8 -in node.key -passout pass:sesame -out encrypted.key");
+        openssl("pkcs8 -topk8 -in node.key -passout pass:sesame -out encrypted.key " + cipher);
         PemFile encrypted = PemFile.read(file("encrypted.key"));
 
         assertThat(encrypted.privateKey("sesame"))
