@@ -84,6 +84,8 @@ final class ClusterFormCommand implements Callable<Integer> {
             terminal.say("cluster " + existing.get() + " exists. Nothing was changed.");
             return ExitCode.DONE;
         }
+        terminal.say(
+                "This starts a cluster without offsets. To bring back a lost one, use 'tidemark restore' instead.");
         if (!plans.approves(terminal)) {
             return ExitCode.DONE;
         }
@@ -91,7 +93,7 @@ final class ClusterFormCommand implements Callable<Integer> {
             pause(start, "no cluster was bootstrapped");
         }
         if (!requested) {
-            terminal.say("Nothing was changed.");
+            terminal.say("The cluster was bootstrapped meanwhile. Nothing was changed.");
             return ExitCode.DONE;
         }
         Optional<NodeStatusBody> leader = servers.clusterStatus().leader();
@@ -99,7 +101,8 @@ final class ClusterFormCommand implements Callable<Integer> {
             pause(start, "the cluster exists, but has elected no leader");
             leader = servers.clusterStatus().leader();
         }
-        terminal.say(leader.get().name() + " is the leader.");
+        terminal.say("Bootstrapped the new cluster " + leader.get().clusterId() + ". "
+                + leader.get().name() + " is the leader.");
         return ExitCode.DONE;
     }
 
@@ -113,9 +116,16 @@ final class ClusterFormCommand implements Callable<Integer> {
                                 .map(NodeStatusBody::clusterId)
                                 .filter(id -> !id.isEmpty())
                                 .orElse(null),
-                        node.status().map(NodeStatusBody::trouble).orElseGet(() -> List.of(node.failure())));
+                        node.status().map(this::warnings).orElseGet(() -> List.of(node.failure())));
             }
         }
+    }
+
+    /** A table leaves out a node's advice to run this very command. */
+    private List<String> warnings(NodeStatusBody node) {
+        return node.trouble().stream()
+                .filter(warning -> !(plans.output().forPeople() && warning.contains("cluster form")))
+                .toList();
     }
 
     /** Requests the bootstrap once, and returns whether a cluster exists. */
@@ -123,8 +133,10 @@ final class ClusterFormCommand implements Callable<Integer> {
         try {
             StepAnswer response = servers.askAny(
                     connection -> connection.withReason(reason.text()).formCluster());
-            report(response.remark());
-            requested |= !response.done();
+            if (!response.done()) {
+                report(response.remark());
+                requested = true;
+            }
             return response.done();
         } catch (OutcomeUnknownException e) {
             report(Objects.toString(e.getMessage()));
