@@ -73,6 +73,7 @@ public interface OffsetStore {
      * Reads a broker's claim. The read is linearizable, and is rejected below format level 3.
      *
      * @param broker the broker's name in the table; "" for the default broker
+     * @param listener can also get the remainder of a {@linkplain Claim#isForgotten forgotten} claim
      */
     void readClaim(String broker, ReadListener<Optional<Claim>> listener);
 

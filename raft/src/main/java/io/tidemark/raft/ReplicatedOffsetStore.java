@@ -261,7 +261,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     public void readClaim(String broker, ReadListener<Optional<Claim>> listener) {
         reads.submit(new SmallRead<>(
                 FormatLevel.CLAIMS,
-                view -> Optional.ofNullable(view.claim(broker)),
+                view -> Optional.ofNullable(view.claimOrRemainder(broker)),
                 listener,
                 reads.deadlineFromNow()));
     }

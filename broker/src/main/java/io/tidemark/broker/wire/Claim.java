@@ -2,6 +2,11 @@ package io.tidemark.broker.wire;
 
 /** The record of which process may write a broker's positions. Without a claim, all fields are zero or empty. */
 public final class Claim {
+    public static final Claim NONE = new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false, "");
+
+    /** No claim, after an operator has removed one. The positions are then no import. */
+    public static final Claim FORGOTTEN = NONE.with("", 0);
+
     /** Revision of the entry that created the claim. */
     public final long token;
 

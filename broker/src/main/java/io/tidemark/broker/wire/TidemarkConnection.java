@@ -194,7 +194,7 @@ public final class TidemarkConnection implements Tidemark, ReplicaSink {
     private static Claim decodeClaim(Response response) throws ProtocolException {
         long token = response.number("token");
         if (token == 0) {
-            return new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false, "");
+            return response.optionalText("forgotten").equals("true") ? Claim.FORGOTTEN : Claim.NONE;
         }
         return new Claim(
                 token,

@@ -74,7 +74,7 @@ public abstract class TableConnection implements Tidemark {
         reach(null);
         var claim = table().read(view -> view.claim(BROKER));
         if (claim == null) {
-            return new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false, "");
+            return table().read(view -> view.claimOrRemainder(BROKER)) == null ? Claim.NONE : Claim.FORGOTTEN;
         }
         return new Claim(
                 claim.token(),

@@ -81,7 +81,7 @@ public record Claim(
      * Returns whether this is only the remainder of a forgotten claim. Such a record keeps the lineage, because the positions
      * stay too, and the next claimant must not take them for an import.
      */
-    boolean isForgotten() {
+    public boolean isForgotten() {
         return token == 0;
     }
 

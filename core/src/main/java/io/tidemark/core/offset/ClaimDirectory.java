@@ -58,6 +58,12 @@ final class ClaimDirectory implements ClaimView {
         }
     }
 
+    @Nullable
+    Claim claimOrRemainder(String broker) {
+        Slot slot = slots.get(broker);
+        return slot == null ? null : slot.claim;
+    }
+
     @Override
     public @Nullable Claim claim(String broker) {
         Slot slot = slots.get(broker);

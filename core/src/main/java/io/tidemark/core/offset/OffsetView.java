@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface OffsetView extends ClaimView {
 
+    /** As {@link #claim}, but also returns the remainder of a {@linkplain Claim#isForgotten forgotten} claim. */
+    @Nullable
+    Claim claimOrRemainder(String broker);
+
     /** Returned by {@link #offset} for a position that does not exist. */
     long NONE = -1;
 

@@ -99,6 +99,11 @@ final class TableContent implements OffsetView {
     }
 
     @Override
+    public @Nullable Claim claimOrRemainder(String broker) {
+        return claims.claimOrRemainder(broker);
+    }
+
+    @Override
     public @Nullable Claim claim(String broker) {
         return claims.claim(broker);
     }

@@ -118,6 +118,9 @@ public final class FieldName {
 
     /** {@code true} if the responding node is not the leader. */
     public static final String FOLLOWER = "follower";
+
+    /** {@code true} if a broker without a claim has had one, so that its positions are no import. */
+    public static final String FORGOTTEN = "forgotten";
     /** {@code true} if a broker's note is only an event of its history. */
     public static final String INFORMATIONAL = "informational";
 

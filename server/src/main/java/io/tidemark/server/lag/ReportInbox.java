@@ -81,7 +81,9 @@ final class ReportInbox implements AutoCloseable {
             store.readClaim(broker, new ReadListener<>() {
                 @Override
                 public void completed(long revision, Optional<Claim> claim) {
-                    if (claim.isPresent() && claim.get().token() == token) {
+                    if (claim.isPresent()
+                            && !claim.get().isForgotten()
+                            && claim.get().token() == token) {
                         keep(report, () -> relay(report));
                     } else {
                         report.fail(

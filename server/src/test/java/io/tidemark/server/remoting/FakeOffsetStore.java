@@ -316,7 +316,8 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void readClaim(String broker, ReadListener<Optional<Claim>> listener) {
-        read(new SmallRead<>(FormatLevel.CLAIMS, view -> Optional.ofNullable(view.claim(broker)), listener, 0));
+        read(new SmallRead<>(
+                FormatLevel.CLAIMS, view -> Optional.ofNullable(view.claimOrRemainder(broker)), listener, 0));
     }
 
     @Override

@@ -214,9 +214,10 @@ final class Attachment {
             }
             if (before.token == 0 && tidemark.list("").rows.isEmpty()) {
                 preloader.foundNothing();
-            } else if (before.token == 0 && evidence.facts.has(Fact.OBSERVER) && evidence.facts.has(Fact.UNCLAIMED)) {
+            } else if (before.equals(Claim.NONE) && evidence.facts.has(Fact.OBSERVER)) {
                 context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + store.broker.address());
-                return stayOut("Tidemark has positions of this broker from another source");
+                return stayOut(
+                        "Tidemark has imported positions of this broker; set tidemarkMode=full, or remove them with: tidemark brokers forget NAME --delete-positions");
             }
             if (!claimant.holds(before)) {
                 takeover.saw(before);

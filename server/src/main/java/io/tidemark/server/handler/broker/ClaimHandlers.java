@@ -48,6 +48,9 @@ public final class ClaimHandlers {
                 new ReadResponder<>(exchange, (revision, claim) -> {
                     ExtFields fields =
                             header(revision, claim, store.nowMillis()).toFields();
+                    if (claim.filter(Claim::isForgotten).isPresent()) {
+                        fields = fields.with(FieldName.FORGOTTEN, "true");
+                    }
                     exchange.succeed(store.isLeader() ? fields : fields.with(FieldName.FOLLOWER, "true"));
                 }));
     }
@@ -110,7 +113,7 @@ public final class ClaimHandlers {
     }
 
     static ClaimResponseHeader header(long revision, Optional<Claim> found, long nowMillis) {
-        if (found.isEmpty()) {
+        if (found.isEmpty() || found.get().isForgotten()) {
             return ClaimResponseHeader.unclaimed(revision);
         }
         Claim claim = found.get();
