@@ -265,6 +265,16 @@ groups:
           description: 'The log of the unit tidemark-backup, or of the backup Job, gives the reason.'
           runbook: docs/operating/alerts.md#tidemarkbackupold
 
+      - alert: TidemarkCertificateExpires
+        # Prometheus cannot scrape a node whose certificate has expired, so it remembers the date.
+        expr: (max_over_time(tidemark_certificate_expiry_timestamp_seconds[7d]) > 0) - time() < 30 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A certificate of {{ $labels.instance }} has {{ $value | humanizeDuration }} left'
+          description: 'In a site, run "bin/site site --renew", and install each node again.'
+          runbook: docs/operating/alerts.md#tidemarkcertificateexpires
+
       - alert: TidemarkLogDiskFull
         # The 4-hour forecast must hold for two consecutive half hours, so that one large file does not trigger it. The
         # last clause catches fast growth. ">= 0" drops the NaN that a starting node reports.

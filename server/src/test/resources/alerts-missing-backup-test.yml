@@ -19,3 +19,18 @@ tests:
         exp_samples:
           - {labels: '{job="tidemark"}', value: 1}
       - {expr: 'ALERTS{alertname="TidemarkBackupOld"}', eval_time: 28h, exp_samples: []}
+
+  - name: a certificate has 30 days left at hour 1; its node is gone from 3, and returns with a new one at 6
+    interval: 1h
+    input_series:
+      - series: 'tidemark_certificate_expiry_timestamp_seconds{job="tidemark", namespace="a", instance="n1"}'
+        values: '2595600x2 _x3 31536000'
+      - series: 'tidemark_certificate_expiry_timestamp_seconds{job="tidemark-without-tls", namespace="a", instance="n1"}'
+        values: '0x6'
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="TidemarkCertificateExpires"}', eval_time: 1h, exp_samples: []}
+      - expr: 'count by (job) (ALERTS{alertname="TidemarkCertificateExpires", alertstate="firing"})'
+        eval_time: 5h
+        exp_samples:
+          - {labels: '{job="tidemark"}', value: 1}
+      - {expr: 'ALERTS{alertname="TidemarkCertificateExpires"}', eval_time: 6h, exp_samples: []}

@@ -147,6 +147,7 @@ final class NodeProcess {
                                         store,
                                         listener.localRequests(),
                                         settings.shown(),
+                                        troubles::certificatesEndMillis,
                                         new BrokerNames(settings.brokerName()).told(""))),
                         settings.httpAuthentication()
                                 ? HttpAuthentication.byAccounts(listener.localRequests())
@@ -166,6 +167,7 @@ final class NodeProcess {
             settings.meteredGroups().warnings().forEach(LOG::warn);
             metrics.watch(store, health::isReady, listener::connections);
             metrics.watchBrokers(store, new BrokerNames(settings.brokerName()));
+            metrics.watchCertificates(troubles::certificatesEndMillis);
             metrics.watchGroups(lag);
             metrics.watchVerdicts(listener.brokerMembers());
             health.start(timer);

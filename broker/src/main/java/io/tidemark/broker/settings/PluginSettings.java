@@ -5,6 +5,7 @@ import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -99,6 +100,9 @@ public final class PluginSettings {
     public String problem() {
         if (!invalid.isEmpty()) {
             return String.join(". ", invalid) + ". Correct that, and restart the broker";
+        }
+        if (tls != null && tls.haveAllNodesExpired(Instant.now())) {
+            return "the nodes' certificates, which have expired. Renew them, in a site with bin/site --renew";
         }
         try {
             filesHash =

@@ -4,8 +4,12 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -22,6 +26,9 @@ public final class TlsSettings {
 
     /** A hash of the files' content when they were last found usable, or 0. */
     private volatile int usableHash;
+
+    /** When the certificate that each server has last presented expires. */
+    private final Map<String, Instant> nodeEnds = new ConcurrentHashMap<>();
 
     private TlsSettings(SettingValues values) {
         trust = SettingFile.of(values, Setting.TLS_TRUST);
@@ -54,6 +61,15 @@ public final class TlsSettings {
             usableHash = hash;
         }
         return hash;
+    }
+
+    public void presented(String server, X509Certificate accepted) {
+        nodeEnds.put(server, accepted.getNotAfter().toInstant());
+    }
+
+    /** Whether no new connection can succeed. Open ones outlast their certificates, and would hide that until the next restart. */
+    public boolean haveAllNodesExpired(Instant now) {
+        return !nodeEnds.isEmpty() && nodeEnds.values().stream().allMatch(now::isAfter);
     }
 
     /** Creates a context from the files' current content, so that certificates can be rotated. */

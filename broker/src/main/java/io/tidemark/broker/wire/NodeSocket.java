@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -193,6 +194,7 @@ final class NodeSocket {
         }
         secure.setSSLParameters(parameters);
         secure.startHandshake();
+        tls.presented(name(), (X509Certificate) secure.getSession().getPeerCertificates()[0]);
         return secure;
     }
 

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
@@ -78,6 +80,25 @@ class TlsConnectionTest {
             tidemark.describeClaim();
 
             assertThat(clientName(node)).isEqualTo("CN=broker");
+        }
+    }
+
+    @Test
+    void knowsWhenTheCertificatesOfItsOpenConnectionsExpire() throws Exception {
+        try (MockNode node = node(nodeIdentity, false)) {
+            PluginSettings settings = MockNode.settings(node.address(), trust);
+            try (Tidemark tidemark = new TidemarkConnection(settings, "broker-a")) {
+                assertThat(tidemark.describeClaim().token).isZero();
+            }
+            var tls = Objects.requireNonNull(settings.tls());
+            assertThat(settings.problem()).isEmpty();
+            assertThat(tls.haveAllNodesExpired(Instant.now().plus(Duration.ofDays(31))))
+                    .isTrue();
+
+            tls.presented(
+                    node.address(),
+                    authority.issueExpired("old").own().read().chain().get(0));
+            assertThat(settings.problem()).contains("have expired", "--renew");
         }
     }
 

@@ -38,7 +38,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
             return Optional.empty();
         }
         return Optional.of("the certificate of " + this + (now.isBefore(end) ? " expires" : " expired") + " on " + end
-                + ", renew it");
+                + ", renew it (in a site, with bin/site --renew)");
     }
 
     /**

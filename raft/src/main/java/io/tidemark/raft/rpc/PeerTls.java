@@ -156,6 +156,7 @@ public final class PeerTls {
         } catch (PemException e) {
             LOG.warn("{}. The Raft port keeps using the previously loaded certificate", e.getMessage());
         }
+        troubles.certificateEnds(SUBJECT, contexts.current().own().validUntil());
         contexts.problem()
                 .or(() -> contexts.current().own().expiry(Instant.now()))
                 .ifPresentOrElse(

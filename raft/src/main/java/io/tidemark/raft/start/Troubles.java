@@ -1,5 +1,6 @@
 package io.tidemark.raft.start;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -10,6 +11,21 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class Troubles {
 
     private final ConcurrentSkipListMap<String, String> lines = new ConcurrentSkipListMap<>();
+
+    private final ConcurrentSkipListMap<String, Instant> certificateEnds = new ConcurrentSkipListMap<>();
+
+    /** Records when a subject's certificate expires, which is a warning to come. */
+    public void certificateEnds(String subject, Instant end) {
+        certificateEnds.put(subject, end);
+    }
+
+    /** Returns when the first certificate expires, in milliseconds since the epoch; 0 without TLS. */
+    public long certificatesEndMillis() {
+        return certificateEnds.values().stream()
+                .mapToLong(Instant::toEpochMilli)
+                .min()
+                .orElse(0);
+    }
 
     /** Raises a warning, replacing any earlier warning for this subject. */
     public void report(String subject, String line) {

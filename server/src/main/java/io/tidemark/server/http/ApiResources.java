@@ -13,6 +13,7 @@ import io.tidemark.server.settings.ShownSetting;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /** All below {@code /api/v1/}, see docs/reference/http.md. */
 public final class ApiResources {
@@ -29,14 +30,18 @@ public final class ApiResources {
 
     /** Returns a node's API resources by path. */
     public static Map<String, HttpResource> of(
-            OffsetStore store, LocalRequests requests, List<ShownSetting> settings, String defaultBroker) {
+            OffsetStore store,
+            LocalRequests requests,
+            List<ShownSetting> settings,
+            LongSupplier certificatesEndMillis,
+            String defaultBroker) {
         RemotingResponses responses = new RemotingResponses(requests);
         ApiResources resources = new ApiResources(store, responses, settings);
         GroupResources groups = new GroupResources(responses);
         LagResources lag = new LagResources(responses, defaultBroker);
         HistoryResources history = new HistoryResources(responses, defaultBroker);
         return Map.<String, HttpResource>ofEntries(
-                Map.entry("/api/v1/cluster", new ClusterResource(store)),
+                Map.entry("/api/v1/cluster", new ClusterResource(store, certificatesEndMillis)),
                 Map.entry("/api/v1/brokers", resources::brokers),
                 Map.entry("/api/v1/brokers/history/", history::eventsOfBroker),
                 Map.entry("/api/v1/verdicts", resources::verdicts),

@@ -9,15 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** {@code /api/v1/cluster}: the members as this node sees them, from cached values. */
 final class ClusterResource implements HttpResource {
 
     private final OffsetStore store;
+    private final LongSupplier certificatesEndMillis;
 
-    ClusterResource(OffsetStore store) {
+    ClusterResource(OffsetStore store, LongSupplier certificatesEndMillis) {
         this.store = store;
+        this.certificatesEndMillis = certificatesEndMillis;
     }
 
     /**
@@ -34,6 +37,7 @@ final class ClusterResource implements HttpResource {
             long positions,
             String tableHash,
             int formatLevel,
+            long certificatesEndMillis,
             List<Member> members) {}
 
     /**
@@ -68,6 +72,7 @@ final class ClusterResource implements HttpResource {
                         status.table().positions(),
                         "%016x".formatted(status.table().hash()),
                         status.table().formatLevel(),
+                        certificatesEndMillis.getAsLong(),
                         members(status, store.figures())));
     }
 

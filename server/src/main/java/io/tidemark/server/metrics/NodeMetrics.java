@@ -1,5 +1,6 @@
 package io.tidemark.server.metrics;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tidemark.raft.OffsetStore;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,14 @@ public final class NodeMetrics implements AutoCloseable {
     public synchronized void watch(OffsetStore store, BooleanSupplier ready, IntSupplier connections) {
         unregistered.add(() -> new NodeGauges(registry, store, ready, connections)::refresh);
         unregistered.add(() -> new HistoryGauges(registry, () -> store.history().status())::refresh);
+    }
+
+    /** Registers the date of the certificates. Call once. */
+    public void watchCertificates(LongSupplier endMillis) {
+        Gauge.builder("tidemark.certificate.expiry.timestamp", () -> endMillis.getAsLong() / 1_000)
+                .baseUnit("seconds")
+                .description("When the first of this node's certificates expires, or 0 without TLS")
+                .register(registry);
     }
 
     /** Registers the gauges of the brokers that have a claim in the store. Call once. */

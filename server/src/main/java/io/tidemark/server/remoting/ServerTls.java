@@ -180,6 +180,7 @@ public final class ServerTls {
             LOG.warn("{}. Still serving the previously loaded certificate", e.getMessage());
         }
         String subject = "TLS for " + purpose;
+        troubles.certificateEnds(subject, shown.current().identity().validUntil());
         shown.problem()
                 .or(() -> shown.current().identity().expiry(Instant.now()))
                 .ifPresentOrElse(

@@ -45,6 +45,7 @@ class ApiResourcesTest {
                         served.store,
                         served.listener.localRequests(),
                         List.of(new ShownSetting("nodeId", "n1", true)),
+                        () -> 0,
                         "broker-a"),
                 new Troubles());
         client = new HttpTestClient(listener.address());

@@ -37,7 +37,8 @@ final class ServedPage implements AutoCloseable {
                 TableSummary.EMPTY,
                 List.of(new StoreStatus.Member("n1", "127.0.0.1:10912", true, "127.0.0.1:10911")),
                 List.of()));
-        resources.putAll(ApiResources.of(served.store, served.listener.localRequests(), List.of(), "broker-a"));
+        resources.putAll(
+                ApiResources.of(served.store, served.listener.localRequests(), List.of(), () -> 0, "broker-a"));
         resources.put("/health/ready", (request, reply) -> reply.json(200, Map.of("ready", true)));
         resources.put(
                 "/api/v1/activity",

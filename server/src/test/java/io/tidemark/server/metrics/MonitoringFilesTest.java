@@ -101,6 +101,7 @@ class MonitoringFilesTest {
             BrokerMembers members = new BrokerMembers(store, new BrokerNames(""));
             members.report("", new MemberReports().master(2));
             metrics.watchVerdicts(members);
+            metrics.watchCertificates(() -> 0);
             LagSample groups = new LagSample(Map.of(GroupStatus.OK, 1L), 0, List.of(), List.of(), 1, 0);
             exported = found(TYPE, metrics.scrape() + GroupMetrics.text(groups, new BrokerNames("")));
         }

@@ -38,6 +38,7 @@ export class ClusterView {
         document.body.classList.remove("outdated");
         setText(document.getElementById("seen-by"), `as seen by ${cluster.node} at ${this.#answeredAt}, version ${cluster.version}`);
         fillTable(document.getElementById("members"), cluster.members.map(memberRow));
+        showCertificates(cluster);
         this.#last = [cluster, health];
         showVerdict(judge(...this.#last, this.#report, this.#groups));
     }
@@ -69,6 +70,12 @@ export function memberRole(member) {
     return member.reachable
         ? {text: role, sign: member.role === "LEADER" ? "leader" : "member"}
         : {text: "No response", note: role === "" ? "" : `was ${role.toLowerCase()}`, sign: "failure"};
+}
+
+function showCertificates({node, certificatesEndMillis = 0}) {
+    const line = document.getElementById("certificates");
+    line.hidden = certificatesEndMillis === 0;
+    setText(line, `The certificates of ${node} are valid until ${new Date(certificatesEndMillis).toISOString().slice(0, 10)}.`);
 }
 
 function memberRow(member) {
