@@ -145,6 +145,7 @@ public final class Installation {
         DledgerQueues dledger = mechanisms.isOn(Mechanism.QUEUE_REPAIR)
                 ? new DledgerQueues(controller, settings.observes(), hooks, logger)
                 : null;
+        SettingsUpdates.install(controller, logger);
         SettingsWatch watch = new SettingsWatch(settings, logger);
         if (settings.servers().isEmpty()) {
             throw new IllegalArgumentException(watch.problem());

@@ -112,7 +112,8 @@ final class BrokersCheckCommand implements Callable<Integer> {
                                 .map(BrokerSummary::broker)
                                 .toList())
                 .map(meant -> "Did you mean " + meant + "?")
-                .orElse("'tidemark brokers check' shows the brokers.");
+                .orElse(
+                        "'tidemark brokers check' shows the brokers. If 'mqadmin updateBrokerConfig' came between the installation and the restart, it has erased the settings; install again.");
         return new CommandFailedException(ExitCode.NOT_FOUND, "there is no broker " + name + ". " + hint);
     }
 

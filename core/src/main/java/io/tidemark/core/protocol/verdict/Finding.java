@@ -2,9 +2,13 @@ package io.tidemark.core.protocol.verdict;
 
 /** A verdict with its explanation. The factories are the findings that no member can make about itself. */
 record Finding(Verdict verdict, String kind, String cause, String remedy) {
+    private static final String OVERWRITTEN =
+            " If 'mqadmin updateBrokerConfig' came between the installation and the restart, it has erased the settings; install again.";
+
     private static final String CHECK_PLUGIN =
             "Run 'mqadmin brokerStatus' on it, and correct what tidemarkCause names. If there is no"
-                    + " tidemarkCause, put the current tidemark-broker jar into its lib/, set tidemarkServers and at first tidemarkMode=observe, and restart it.";
+                    + " tidemarkCause, put the current tidemark-broker jar into its lib/, set tidemarkServers and at first tidemarkMode=observe, and restart it."
+                    + OVERWRITTEN;
 
     static final Finding FAILOVER =
             new Finding(Verdict.PROTECTED, "", "Every slave would resume from Tidemark's offsets.", "");
@@ -17,7 +21,8 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
     static final Finding NO_CLAIM = unknown(
             "no-claim",
             "Slaves run the plug-in, but no master has attached yet.",
-            "Install the plug-in on the master too. If it has the plug-in, see tidemarkCause in its 'mqadmin brokerStatus'.");
+            "Install the plug-in on the master too. If it has the plug-in, see tidemarkCause in its 'mqadmin brokerStatus'."
+                    + OVERWRITTEN);
 
     static final Finding AWAITING_MASTER = unknown(
             BrokerCheck.AWAITING_MASTER,
