@@ -1,6 +1,7 @@
 package io.tidemark.broker.replica;
 
 import io.tidemark.broker.wire.Uncovered;
+import java.util.Collections;
 import java.util.List;
 
 /** Finds the exceptions to a replica's forecast. Called only by the thread tidemark-member. */
@@ -14,4 +15,9 @@ public interface Coverage {
      * @param servesConsumers false for a slave, which receives its master's heartbeats but no commits
      */
     List<Uncovered> uncovered(boolean servesConsumers);
+
+    /** Returns RocketMQ's settings that decide whether a failure loses messages, each as name=value. */
+    default List<String> settings() {
+        return Collections.emptyList();
+    }
 }

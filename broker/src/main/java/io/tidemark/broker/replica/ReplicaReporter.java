@@ -142,7 +142,8 @@ public final class ReplicaReporter {
                         replication.link(),
                         peers.list(monotonicMillis.getAsLong()),
                         uncovered(forecast),
-                        neighbours.next()));
+                        neighbours.next(),
+                        coverage.settings()));
                 reported = forecast;
                 logged.clear();
                 neighbours.retire(retired.brokers);
@@ -194,7 +195,8 @@ public final class ReplicaReporter {
                         replication.link(),
                         Collections.emptyList(),
                         Collections.emptyList(),
-                        Collections.emptyMap()));
+                        Collections.emptyMap(),
+                        coverage.settings()));
             } catch (IOException e) {
                 logOnce(e);
             }

@@ -73,7 +73,8 @@ public final class ReplicaReport {
             String link,
             List<Peer> peers,
             List<Uncovered> uncovered,
-            Map<String, Boolean> neighbours) {
+            Map<String, Boolean> neighbours,
+            List<String> settings) {
         out.varint(VERSION);
         name(address);
         out.varint(identity.session);
@@ -92,17 +93,16 @@ public final class ReplicaReport {
         out.varint(uncovered.size() + 1);
         uncovered.forEach(this::write);
         RepeatCount repeats = forecast.repeats;
-        if (out.size() <= BYTES_BEFORE_EXTRAS_MAX && (repeats != null || !neighbours.isEmpty())) {
+        if (out.size() <= BYTES_BEFORE_EXTRAS_MAX) {
             writeTopGroups(repeats == null ? Collections.emptyMap() : repeats.byGroup);
             out.varint(neighbours.size());
             neighbours.forEach((broker, isRetired) -> {
                 name(broker);
                 out.varint(isRetired ? 1 : 0);
             });
-            if (repeats != null) {
-                out.varint(repeats.runningWithout);
-                out.varint(repeats.runningWith);
-            }
+            out.varint(repeats == null ? 0 : repeats.runningWithout);
+            out.varint(repeats == null ? 0 : repeats.runningWith);
+            list(settings, this::name);
         }
     }
 

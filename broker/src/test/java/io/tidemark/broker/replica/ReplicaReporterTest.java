@@ -177,7 +177,8 @@ class ReplicaReporterTest {
                                         ? gap.foundIn(many, most)
                                         : gap == Gap.MISSPELT_SETTING ? gap.found("x".repeat(500)) : gap.found())
                                 .toList(),
-                        new Neighbours(() -> List.copyOf(many), retiredFile, log::add).next())
+                        new Neighbours(() -> List.copyOf(many), retiredFile, log::add).next(),
+                        Collections.nCopies(7, "enableDLegerCommitLog=false"))
                 .toBytes();
 
         assertThat(MemberReport.decode(body).uncovered()).hasSize(Gap.values().length);

@@ -77,10 +77,11 @@ class GoldenFramesTest {
                         new ReplicaReport.Peer("10.0.0.1:10912", true, 9_000),
                         new ReplicaReport.Peer("10.0.0.3:40001", false, 70)),
                 List.of(new Uncovered("late-commits", "Late.", "Commit.", Set.of("caf\u00e9"), 550)),
-                Map.of());
+                Map.of(),
+                List.of("brokerRole=SLAVE"));
 
         assertThat(((ReplicaSink) tidemark).reportMember(report).membersMillis).isEqualTo(-1);
-        assertSent("member-request-running");
+        assertSent("member-request-settings");
     }
 
     @Test

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
         name = "report",
         description = {
             "Shows what Tidemark gains, or would gain in full mode.",
-            "The report has the messages that a failover would repeat if consumers keep running and if they restart, the top groups,"
+            "The report has the ways to lose messages, the messages that a failover would repeat if consumers keep running and if they restart, the top groups,"
                     + " the things to fix, the failovers so far, and a conclusion. CSV has only the brokers."
         },
         footerHeading = "%nExample:%n",

@@ -62,7 +62,15 @@ final class ReportRows {
         if (output.format() == OutputFormat.json) {
             try (RowPrinter rows = output.rows(
                     terminal,
-                    List.of("periodMillis", "brokers", "topGroups", "noGain", "failovers", "fixes", "conclusion"))) {
+                    List.of(
+                            "periodMillis",
+                            "brokers",
+                            "topGroups",
+                            "noGain",
+                            "failovers",
+                            "fixes",
+                            "conclusion",
+                            "losses"))) {
                 rows.row(
                         periodOf(site),
                         brokers,
@@ -72,7 +80,8 @@ final class ReportRows {
                                 .map(ReportRows::failover)
                                 .toList(),
                         report.fixes(),
-                        report.conclusion());
+                        report.conclusion(),
+                        report.losses());
             }
             report.failovers().note().lines().forEach(terminal::say);
             return;

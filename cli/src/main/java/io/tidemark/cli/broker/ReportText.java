@@ -78,6 +78,11 @@ record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
     }
 
     void printGain() throws IOException {
+        if (!report.losses().isEmpty()) {
+            terminal.paragraph(0, "How messages can be lost when one replica fails:");
+            report.losses().forEach(loss -> terminal.paragraph(2, Words.some(loss.brokers()) + ": " + loss.text()));
+            terminal.out().println();
+        }
         terminal.paragraph(0, "Messages that one failover would repeat on average, without and with Tidemark:");
         try (RowPrinter rows = output.rows(
                 terminal,

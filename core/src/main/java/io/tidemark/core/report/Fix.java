@@ -14,6 +14,8 @@ import java.util.List;
  * @param kind a short, stable name
  */
 public record Fix(String broker, Urgency urgency, String kind, String problem, String remedy) {
+    static final String NO_SPARE = "no-spare";
+
     /** As in the alert TidemarkBrokerNotice. */
     private static final long NOTICE_URGENT_MILLIS = 3_600_000;
 
@@ -66,6 +68,15 @@ public record Fix(String broker, Urgency urgency, String kind, String problem, S
                 .sorted(Comparator.comparing(each -> !each.concernsSettings()))
                 .forEach(
                         each -> fixes.add(new Fix(broker, Urgency.ADVICE, each.kind(), describe(each), each.remedy())));
+        if (state == BrokerState.PROTECTED && (facts.voters() == 1 || facts.voters() == 2)) {
+            fixes.add(new Fix(
+                    broker,
+                    Urgency.ADVICE,
+                    NO_SPARE,
+                    "Tidemark itself has no spare: with " + Words.count(facts.voters(), "voting node")
+                            + ", the failure of one ends the protection.",
+                    "Grow the cluster to three nodes."));
+        }
         return fixes;
     }
 

@@ -2,11 +2,11 @@ package io.tidemark.core.report;
 
 import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.verdict.Stake;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -32,15 +32,18 @@ public record SiteReport(
         List<Group> topGroups,
         Failovers failovers,
         String leftOut,
-        String method) {
+        String method,
+        List<Loss> losses) {
     /** How a broker gets the plug-in. */
     public static final String BEGIN =
             "Run your site's brokers/install on the broker's host, and restart the broker. Without a site, copy the tidemark-broker jar into its lib/ directory, and add tidemarkServers=HOST:PORT,... and tidemarkMode=observe to its broker.conf.";
 
     private static final int GROUPS_MAX = 10;
 
-    /** A site gains little if the mean is below this, and the peak below ten times as much. */
-    private static final long LITTLE_MESSAGES = 10;
+    public SiteReport {
+        // A node of 0.6.0 sends none.
+        losses = Objects.requireNonNullElse(losses, List.of());
+    }
 
     /** One group's share of a broker's repeats without Tidemark, if its consumers restart. */
     public record Group(String group, String broker, long mean, long peak) {}
@@ -96,10 +99,12 @@ public record SiteReport(
         boolean isPilot = facts.stream()
                 .map(BrokerFacts::check)
                 .anyMatch(check -> check.verdict().observing() || BrokerState.of(check) == BrokerState.OBSERVING);
+        List<Loss> losses = Loss.of(facts, failovers);
+        Conclusion conclusion = new Conclusion(brokers, most, fixes, losses, failovers);
         return new SiteReport(
                 timeMillis,
                 headline(brokers).replaceFirst("^the state", "The state"),
-                conclusion(brokers, most, isPilot, failovers),
+                isPilot ? conclusion.ofPilot(facts) : conclusion.ofFullMode(),
                 brokers,
                 fixes,
                 most.map(BrokerSummary::broker).orElse(""),
@@ -109,14 +114,15 @@ public record SiteReport(
                         .toList(),
                 failovers,
                 leftOut(brokers, retired),
-                "Consumers that keep running repeat only delayed and timer messages, retries, checked transactions and what they read with POP. The figures include the messages that a group's filter leaves out. They omit what consumers have not committed yet, which repeats with Tidemark too: the last pull, or up to 10 s for a lite pull consumer.");
+                "Consumers that keep running repeat only delayed and timer messages, retries, checked transactions and what they read with POP. The figures include the messages that a group's filter leaves out. They omit what consumers have not committed yet, which repeats with Tidemark too: the last pull, or up to 10 s for a lite pull consumer.",
+                losses);
     }
 
-    private static long gain(BrokerSummary broker) {
+    static long gain(BrokerSummary broker) {
         return broker.restarted() == null ? -1 : broker.restarted().meanGain();
     }
 
-    private static String headline(List<BrokerSummary> brokers) {
+    static String headline(List<BrokerSummary> brokers) {
         return brokers.stream()
                 .collect(Collectors.groupingBy(BrokerSummary::state, TreeMap::new, Collectors.toList()))
                 .values()
@@ -130,47 +136,6 @@ public record SiteReport(
                                         : Words.count(same.size(), "broker") + " are ")
                                 + same.get(0).state().word().toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(", "));
-    }
-
-    private static String conclusion(
-            List<BrokerSummary> brokers, Optional<BrokerSummary> most, boolean isPilot, Failovers failovers) {
-        List<BrokerSummary> unready = brokers.stream()
-                .filter(broker -> !broker.state().isReady() && !(isPilot && broker.state() == BrokerState.NOT_COVERED))
-                .toList();
-        if (brokers.isEmpty()) {
-            return "No broker reports yet. " + BEGIN;
-        } else if (!unready.isEmpty()) {
-            return (isPilot ? "Do not switch yet: " : "The site is not fully protected: ") + headline(unready)
-                    + ", so begin with the first thing to fix.";
-        } else if (!isPilot) {
-            return "Every broker is protected"
-                    + most.map(broker -> ": " + gainInWords(broker, "repeats")).orElse("") + ".";
-        } else if (failovers.rows().stream()
-                .anyMatch(row -> row.failover() != null && row.failover().skips() > 0)) {
-            return "Switch to the full mode, on three nodes: without it, consumers of this site skip messages in a failover.";
-        } else if (most.isEmpty()) {
-            return "Do not switch yet: no figure is recorded so far.";
-        }
-        boolean isLittle = brokers.stream()
-                .map(BrokerSummary::restarted)
-                .allMatch(each -> each == null
-                        || (each.meanGain() < LITTLE_MESSAGES && each.peakWithout() < 10 * LITTLE_MESSAGES));
-        boolean isBrief = most.get().periodMillis() < Duration.ofDays(1).toMillis();
-        if (isLittle && isBrief) {
-            return "Do not switch yet: the figures show little gain, but cover only "
-                    + Words.duration(most.get().periodMillis()) + " and may miss your busiest hour.";
-        }
-        return (isLittle ? "This site gains little: " : "Switch to the full mode, on three nodes: ")
-                + gainInWords(most.get(), "would repeat")
-                + (isBrief ? ", going by only " + Words.duration(most.get().periodMillis()) : "") + ".";
-    }
-
-    private static String gainInWords(BrokerSummary broker, String verb) {
-        return "a failure of " + broker.broker() + "'s master " + verb + " about "
-                + Words.count(gain(broker), "fewer message") + " if all consumers restart"
-                + (broker.running() == null
-                        ? ""
-                        : ", and " + Words.number(broker.running().meanGain()) + " fewer if they keep running");
     }
 
     private static String leftOut(List<BrokerSummary> brokers, List<String> retired) {

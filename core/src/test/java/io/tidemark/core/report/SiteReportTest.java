@@ -24,7 +24,7 @@ class SiteReportTest {
                         new BrokerVerdict(
                                 "a",
                                 verdict,
-                                ready ? "observing" : "stopped",
+                                ready ? "observing" : "silent-slave",
                                 "Cause.",
                                 "Fix.",
                                 "failover",
@@ -39,7 +39,9 @@ class SiteReportTest {
                 new BrokerListBody.Broker("a", false, ready, "m:1", 0, false, 1, 0, 0, 0)
                         .withNotice("late-load", "it was late. Check it", 60_000),
                 new Repeats(0, 0, 0, 0, 0),
-                0);
+                0,
+                List.of(),
+                3);
     }
 
     private static SiteReport report(BrokerFacts broker, String... newestFirst) {
@@ -59,6 +61,7 @@ class SiteReportTest {
             value = {
                 "UNPROTECTED | 1 | 301 | Switch to the full mode, on three nodes: a failure of a's master would repeat about 300 fewer messages if all consumers restart, and 0 fewer if they keep running, going by only 1h",
                 "UNPROTECTED | 1 | 3 | Do not switch yet: the figures show little gain, but cover only 1h",
+                "UNPROTECTED | 0 | 301 | It is too early to conclude",
                 "UNPROTECTED | 48 | 3 | This site gains little",
                 "UNKNOWN | 48 | 301 | Do not switch yet: the state of a is unknown"
             })

@@ -9,6 +9,7 @@ import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
+import io.tidemark.scenarios.run.ReportedLosses;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
@@ -72,6 +73,7 @@ record TimerFailBack(Distribution release) implements Scenario {
         }
         schedule(first, side.topic(), List.of(99L), Duration.ofHours(1));
         replicas.awaitReplicated(first);
+        ReportedLosses.expect(side, "timer-fail-back");
 
         second.kill();
         schedule(first, side.topic(), TRUNCATED, Duration.ofHours(1));

@@ -5,6 +5,7 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.PluginWarning;
 import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.ReportedLosses;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
@@ -59,6 +60,7 @@ record CrashedMember(Distribution release) implements Scenario {
         });
         Broker member = group.members.get(0);
         group.makeLeader(member);
+        ReportedLosses.expect(side, hasDefect() ? "dledger-recovery" : "none");
         group.createTopic(TIMED);
         group.createTopic(DELETED);
         group.send(392);

@@ -11,6 +11,7 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.ReportedLosses;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
@@ -102,6 +103,7 @@ record LostTail(String name, String description, Promotion promotion, Distributi
             failover.brokers().forEach(broker -> broker.set("useServerSideResetOffset", false));
         }
         failover.begin();
+        ReportedLosses.expect(side, "skipping-consumers", "lost-tail");
         Broker old = failover.brokers().get(0);
         side.stage().nameServer().awaitMaster(side.topic(), old);
         Groups groups = new Groups(side, release);

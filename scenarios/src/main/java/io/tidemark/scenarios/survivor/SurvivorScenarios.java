@@ -4,6 +4,7 @@ import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.survivor.LostTail.Promotion;
 import io.tidemark.scenarios.survivor.LostTail.Variant;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The list of the scenarios with consumers that outlive their master. */
@@ -12,7 +13,7 @@ public final class SurvivorScenarios {
 
     /** Returns the scenarios in the order in which they run. */
     public static List<Scenario> all() {
-        return List.of(
+        List<Scenario> all = new ArrayList<>(List.of(
                 new LostTail(
                         "survivor-restart",
                         "consumers outlive a master, and its lagging slave is restarted as master",
@@ -40,6 +41,8 @@ public final class SurvivorScenarios {
                 new WholeLog(Distribution.V4_9),
                 new WholeLog(Distribution.V5_5),
                 new PlannedElection("full"),
-                new PlannedElection("observe"));
+                new PlannedElection("observe")));
+        all.addAll(SynchronousPair.all());
+        return all;
     }
 }

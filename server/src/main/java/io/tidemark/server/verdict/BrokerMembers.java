@@ -13,6 +13,7 @@ import io.tidemark.core.protocol.verdict.Verdicts;
 import io.tidemark.core.report.BrokerFacts;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.PeerMessages;
+import io.tidemark.raft.StoreStatus;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerStates;
 import java.nio.ByteBuffer;
@@ -166,6 +167,9 @@ public final class BrokerMembers {
         BrokerStates.of(store.claims(), names, store.nowMillis())
                 .forEach(state -> claimed.put(state.defaultBroker() ? "" : state.broker(), state));
         Set<String> brokers = new HashSet<>(claimed.keySet());
+        int voters = (int) store.status().members().stream()
+                .filter(StoreStatus.Member::voter)
+                .count();
         List<BrokerCheck> notCovered;
         synchronized (this) {
             expire();
@@ -174,7 +178,7 @@ public final class BrokerMembers {
                     brokers.stream().map(names::told).collect(Collectors.toSet()), expiredAtMillis);
         }
         return Stream.concat(
-                        brokers.stream().map(broker -> factsOf(broker, claimed.get(broker))),
+                        brokers.stream().map(broker -> factsOf(broker, claimed.get(broker), voters)),
                         notCovered.stream().map(BrokerFacts::new))
                 .sorted(Comparator.comparing(facts -> facts.check().verdict().broker()))
                 .toList();
@@ -195,7 +199,7 @@ public final class BrokerMembers {
         restoredMillis = monotonicMillis.getAsLong();
     }
 
-    private synchronized BrokerFacts factsOf(String broker, BrokerListBody.@Nullable Broker claim) {
+    private synchronized BrokerFacts factsOf(String broker, BrokerListBody.@Nullable Broker claim, int voters) {
         Roster roster = rosters.getOrDefault(broker, new Roster());
         long before = roster.bytes();
         BrokerCheck check = roster.check(
@@ -205,7 +209,8 @@ public final class BrokerMembers {
                         : new Verdicts.Claim(claim.token(), claim.owner(), claim.attached(), claim.observing()),
                 monotonicMillis.getAsLong());
         bytes += roster.bytes() - before;
-        return stakes.getOrDefault(broker, Stakes.NONE).addTo(check, claim, store.nowMillis());
+        return stakes.getOrDefault(broker, Stakes.NONE)
+                .addTo(check, claim, roster.reports(), voters, store.nowMillis());
     }
 
     private synchronized boolean keep(String broker, MemberReport report, int bodyBytes) {

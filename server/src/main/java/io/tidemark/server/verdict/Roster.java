@@ -156,6 +156,10 @@ final class Roster {
         return seats.values().stream().anyMatch(seat -> seat.isLive(nowMillis));
     }
 
+    List<MemberReport> reports() {
+        return seats.values().stream().map(seat -> seat.report).toList();
+    }
+
     long bytes() {
         return seats.values().stream().mapToLong(seat -> seat.bytes).sum();
     }

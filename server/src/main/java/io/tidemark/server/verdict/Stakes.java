@@ -107,10 +107,15 @@ record Stakes(List<Day> days) {
     }
 
     /** Completes a check with the week's figures, if there are any. */
-    BrokerFacts addTo(BrokerCheck check, BrokerListBody.@Nullable Broker claim, long nowMillis) {
+    BrokerFacts addTo(
+            BrokerCheck check,
+            BrokerListBody.@Nullable Broker claim,
+            List<MemberReport> reports,
+            int voters,
+            long nowMillis) {
         Day week = week(nowMillis).reduce(Day::plus).orElse(null);
         if (week == null) {
-            return new BrokerFacts(check, claim, null, 0);
+            return new BrokerFacts(check, claim, null, 0, reports, voters);
         }
         Repeats all = week.restarted.repeats();
         Stake stake = new Stake(
@@ -127,7 +132,9 @@ record Stakes(List<Day> days) {
                 new BrokerCheck(check.verdict(), check.uncovered(), check.wouldBeProtected(), stake),
                 claim,
                 week.running.samples == 0 ? null : week.running.repeats(),
-                all.peakMillis());
+                all.peakMillis(),
+                reports,
+                voters);
     }
 
     private Stream<Day> week(long nowMillis) {

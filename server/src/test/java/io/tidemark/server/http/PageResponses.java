@@ -147,7 +147,12 @@ final class PageResponses {
         List<BrokerFacts> facts =
                 VerdictListBody.decode(JsonBody.encode(Map.of("brokers", List.of(brokers)))).brokers().stream()
                         .map(check -> new BrokerFacts(
-                                check, null, check.stake() == null ? null : new Repeats(7, 9, NOW, 0, 0), NOW))
+                                check,
+                                null,
+                                check.stake() == null ? null : new Repeats(7, 9, NOW, 0, 0),
+                                NOW,
+                                List.of(),
+                                3))
                         .toList();
         List<BrokerEvent.Source> events = IntStream.range(0, reasons.size())
                 .mapToObj(i -> new BrokerEvent.Source(
@@ -162,7 +167,7 @@ final class PageResponses {
                 .map(claim -> {
                     byte[] body = JsonBody.encode(Map.of("brokers", List.of(verdict(claim.broker(), "PROTECTED", ""))));
                     return new BrokerFacts(
-                            VerdictListBody.decode(body).brokers().get(0), claim, null, 0);
+                            VerdictListBody.decode(body).brokers().get(0), claim, null, 0, List.of(), 3);
                 })
                 .toList();
         return SiteReport.of(NOW, facts, List.of(), SiteReport.Failovers.UNREAD);

@@ -39,6 +39,7 @@ public final class MemberReports {
                         : List.of(new Uncovered("broadcasting", "", "", List.of(), List.of("caches"), 1, -1)),
                 Map.of(),
                 Map.of(),
-                null);
+                null,
+                List.of());
     }
 }

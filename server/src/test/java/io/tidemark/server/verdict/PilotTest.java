@@ -74,7 +74,8 @@ class PilotTest {
                 List.of(),
                 namesGroups ? Map.of("billing", repeats - 10, "audit", 10L) : Map.of(),
                 Map.of("broker-a", false, "broker-b", knowsRetirement),
-                namesGroups ? new MemberReport.Running(10, 0) : null);
+                namesGroups ? new MemberReport.Running(10, 0) : null,
+                List.of());
         assertThat(node.report("", report)).isTrue();
         return report;
     }
@@ -256,7 +257,8 @@ class PilotTest {
                                 List.of(),
                                 Map.of(),
                                 Map.of(),
-                                null)))
+                                null,
+                                List.of())))
                 .isTrue();
     }
 }

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link Gap gaps} of a running broker in its settings, its tables and its consumers' heartbeats. */
@@ -132,6 +133,19 @@ public final class RocketMqCoverage implements Coverage {
             found.add(Gap.DELAY_OFFSETS.found());
         }
         return found;
+    }
+
+    @Override
+    public List<String> settings() {
+        MessageStoreConfig store = controller.getMessageStoreConfig();
+        return Arrays.asList(
+                "brokerRole=" + store.getBrokerRole(),
+                "flushDiskType=" + store.getFlushDiskType(),
+                "enableDLegerCommitLog=" + Symbol.USES_DLEDGER.isTrue(store),
+                "enableControllerMode=" + Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig()),
+                "allAckInSyncStateSet=" + Symbol.ALL_REPLICAS_ACKNOWLEDGE.isTrue(store),
+                "inSyncReplicas=" + Objects.toString(Symbol.ACKNOWLEDGING_REPLICAS.call(store), ""),
+                "timerWheelEnable=" + (Symbol.TIMER_STORE.call(controller) != null));
     }
 
     private void addLateCommits(List<Uncovered> found) {

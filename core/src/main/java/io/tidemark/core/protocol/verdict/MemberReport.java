@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param topGroups the highest shares of the forecast's {@code repeatsWithout}, by group
  * @param neighbours some other brokers of the member's RocketMQ cluster, each with whether an operator has retired it
  * @param running the part of the forecast's repeats that consumers get even if they keep running; null before 0.6.0
+ * @param settings those of RocketMQ's settings that decide whether a failure loses messages, each as name=value; none up to 0.6.0
  */
 public record MemberReport(
         String address,
@@ -40,7 +41,8 @@ public record MemberReport(
         @Nullable List<Uncovered> uncovered,
         Map<String, Long> topGroups,
         Map<String, Boolean> neighbours,
-        @Nullable Running running) {
+        @Nullable Running running,
+        List<String> settings) {
     public static final int BYTES_MAX = 16 << 10;
 
     private static final int VERSION = 1;
@@ -60,6 +62,7 @@ public record MemberReport(
         uncovered = uncovered == null ? null : List.copyOf(uncovered);
         topGroups = Map.copyOf(topGroups);
         neighbours = Map.copyOf(neighbours);
+        settings = List.copyOf(settings);
     }
 
     /** Creates a report as the 0.4.0 jar sends it. */
@@ -88,7 +91,8 @@ public record MemberReport(
                 null,
                 Map.of(),
                 Map.of(),
-                null);
+                null,
+                List.of());
     }
 
     /**
@@ -148,7 +152,8 @@ public record MemberReport(
                 uncovered,
                 topGroups,
                 neighbours,
-                running);
+                running,
+                settings);
     }
 
     public byte[] encode() {
@@ -194,6 +199,10 @@ public record MemberReport(
                 out.varint(running.without());
                 out.varint(running.with());
             }
+            if (running != null && !settings.isEmpty()) {
+                out.varint(settings.size());
+                settings.forEach(out::text);
+            }
         }
         return out.toBytes();
     }
@@ -237,7 +246,8 @@ public record MemberReport(
                         : byName(in, "neighbours", NEIGHBOURS_MAX, () -> in.flags(1) != 0),
                 in.position() == bytes.length
                         ? null
-                        : new Running(number(in, "runningWithout"), number(in, "runningWith")));
+                        : new Running(number(in, "runningWithout"), number(in, "runningWith")),
+                in.position() == bytes.length ? List.of() : list(in, "settings", () -> name(in, "setting")));
     }
 
     private static <V> Map<String, V> byName(BodyReader in, String what, int max, Supplier<V> value) {

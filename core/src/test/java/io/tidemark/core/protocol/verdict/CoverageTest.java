@@ -33,7 +33,7 @@ class CoverageTest {
         return new Heard(
                 new MemberReport(
                         address, 1, 1, false, "full", jar, rocketMq, forecast, "", List.of(), its, Map.of(), Map.of(),
-                        null),
+                        null, List.of()),
                 0);
     }
 

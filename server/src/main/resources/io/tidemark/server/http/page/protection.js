@@ -11,7 +11,7 @@ export const URGENCIES = {FAILURE: "failure", WARNING: "warning", ADVICE: "still
 
 /** Stands in for a report that cannot be read. */
 export function noReport(why) {
-    return {why, headline: "", conclusion: why, brokers: [], fixes: [], topGroups: [], failovers: {rows: [], note: why}, leftOut: "", method: ""};
+    return {why, headline: "", conclusion: why, brokers: [], fixes: [], losses: [], topGroups: [], failovers: {rows: [], note: why}, leftOut: "", method: ""};
 }
 
 /** Returns the cell with the state of a broker or member. */
@@ -30,6 +30,14 @@ export function repeatsCell(repeats) {
 
 function peakOf({peakWithout, peakMillis}) {
     return peakWithout === 0 ? "" : `peak ${number(peakWithout)}${peakMillis === 0 ? "" : ` on ${dayAndTime(peakMillis)}`}`;
+}
+
+export function lossCells({brokers, cause, prevented, text}) {
+    return [
+        {text: brokers.slice(0, 3).join(", "), note: brokers.length > 3 ? `and ${number(brokers.length - 3)} more` : ""},
+        cause === "" ? "–" : {text: prevented ? "Prevented" : "Remains", sign: prevented ? "well" : "warning"},
+        {text},
+    ];
 }
 
 // The columns of three PagedTables.

@@ -1,6 +1,6 @@
 /** The node's report on what Tidemark gains. */
 
-import {BROKERS, FAILOVERS, failoversOf, FIXES, noReport} from "./protection.js";
+import {BROKERS, FAILOVERS, failoversOf, FIXES, lossCells, noReport} from "./protection.js";
 import {fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
 import {number} from "./words.js";
@@ -22,7 +22,8 @@ export class ReportView {
         if (document.getElementById("report").hidden) {
             return;
         }
-        const {brokers, fixes, topGroups} = report;
+        const {brokers, fixes, losses, topGroups} = report;
+        fillTable(document.querySelector("#report-losses table"), losses.map(lossCells));
         setText(document.getElementById("report-conclusion"), report.conclusion);
         setText(document.getElementById("report-method"), report.method);
         setText(document.querySelector("#report-failovers .message"), report.failovers.note);
@@ -31,7 +32,7 @@ export class ReportView {
         this.#failovers.show(failoversOf(report));
         fillTable(document.querySelector("#report-groups table"), topGroups.map(({group, broker, mean, peak}) =>
             [{text: group, href: hrefOf({group})}, number(mean), number(peak), broker]));
-        for (const [id, rows] of Object.entries({brokers, fixes, groups: topGroups, failovers: brokers})) {
+        for (const [id, rows] of Object.entries({brokers, fixes, losses, groups: topGroups, failovers: brokers})) {
             document.getElementById(`report-${id}`).hidden = rows.length === 0;
         }
     }

@@ -1,0 +1,111 @@
+package io.tidemark.core.report;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The last sentences of a {@link SiteReport}. Losses weigh more than repeats.
+ *
+ * @param most the broker that gains most
+ */
+record Conclusion(
+        List<BrokerSummary> brokers,
+        Optional<BrokerSummary> most,
+        List<Fix> fixes,
+        List<Loss> losses,
+        SiteReport.Failovers failovers) {
+
+    private static final String SWITCH = "Switch to the full mode, on three nodes: ";
+    private static final Duration PILOT_MIN = Duration.ofHours(1);
+
+    /** A site gains little if the mean is below this, and the peak below ten times as much. */
+    private static final long LITTLE_MESSAGES = 10;
+
+    /** The causes that a drill or a restart brings. They do not change what the full mode would gain. */
+    private static final Set<String> REPLICA_IS_DOWN = Set.of(
+            "stopped", "vanished", "no-master", "silent-master", "starting", "connecting", "settling", "disconnected");
+
+    String ofFullMode() {
+        List<BrokerSummary> unready =
+                brokers.stream().filter(broker -> !broker.state().isReady()).toList();
+        if (brokers.isEmpty()) {
+            return "No broker reports yet. " + SiteReport.BEGIN;
+        } else if (!unready.isEmpty()) {
+            return "The site is not fully protected: " + obstacle(unready);
+        }
+        return "Every broker is protected"
+                + most.map(broker -> ": " + gain(broker, "repeats")).orElse("") + "."
+                + fixes.stream()
+                        .filter(fix -> fix.kind().equals(Fix.NO_SPARE))
+                        .findFirst()
+                        .map(fix -> " " + fix.problem())
+                        .orElse("");
+    }
+
+    String ofPilot(List<BrokerFacts> facts) {
+        List<BrokerSummary> unready =
+                brokers.stream().filter(broker -> isFaulty(broker.state())).toList();
+        if (facts.stream()
+                .map(BrokerFacts::check)
+                .anyMatch(check -> isFaulty(BrokerState.of(check))
+                        && !REPLICA_IS_DOWN.contains(check.verdict().kind()))) {
+            return "Do not switch yet: " + obstacle(unready);
+        }
+        return advice() + (unready.isEmpty() ? "" : " At the moment, " + obstacle(unready));
+    }
+
+    private static boolean isFaulty(BrokerState state) {
+        return !state.isReady() && state != BrokerState.NOT_COVERED;
+    }
+
+    private String advice() {
+        long prevented = losses.stream()
+                .filter(Loss::prevented)
+                .map(Loss::kind)
+                .distinct()
+                .count();
+        String ways = "prevents " + Words.count(prevented, "way") + " to lose messages.";
+        long periodMillis =
+                brokers.stream().mapToLong(BrokerSummary::periodMillis).max().orElse(0);
+        String period = "only " + Words.duration(periodMillis);
+        if (failovers.rows().stream()
+                .anyMatch(row -> row.failover() != null && row.failover().skips() > 0)) {
+            return SWITCH + "without it, consumers of this site skip messages in a failover.";
+        } else if (most.isEmpty() || periodMillis < PILOT_MIN.toMillis()) {
+            return "It is too early to conclude: the figures cover " + period + ", and need at least an hour."
+                    + (prevented == 0 ? "" : " Whatever they show, the full mode " + ways);
+        }
+        boolean isBrief = periodMillis < Duration.ofDays(1).toMillis();
+        String repeats = gain(most.get(), "would repeat") + (isBrief ? ", going by " + period : "") + ".";
+        if (prevented > 0) {
+            return SWITCH + "it " + ways + " Also, " + repeats;
+        } else if (!brokers.stream().map(BrokerSummary::restarted).allMatch(each -> each == null || isLittle(each))) {
+            return SWITCH + repeats;
+        } else if (isBrief) {
+            return "Do not switch yet: the figures show little gain, but cover " + period
+                    + " and may miss your busiest hour.";
+        }
+        return "This site gains little: " + repeats
+                + (losses.stream().anyMatch(loss -> loss.kind().equals(Loss.UNKNOWN))
+                        ? " That leaves out the losses that are not known."
+                        : "");
+    }
+
+    private static boolean isLittle(Repeats repeats) {
+        return repeats.meanGain() < LITTLE_MESSAGES && repeats.peakWithout() < 10 * LITTLE_MESSAGES;
+    }
+
+    private static String obstacle(List<BrokerSummary> unready) {
+        return SiteReport.headline(unready) + ", so begin with the first thing to fix.";
+    }
+
+    private static String gain(BrokerSummary broker, String verb) {
+        return "a failure of " + broker.broker() + "'s master " + verb + " about "
+                + Words.count(SiteReport.gain(broker), "fewer message") + " if all consumers restart"
+                + (broker.running() == null
+                        ? ""
+                        : ", and " + Words.number(broker.running().meanGain()) + " fewer if they keep running");
+    }
+}
