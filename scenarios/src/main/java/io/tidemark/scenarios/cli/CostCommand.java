@@ -3,6 +3,7 @@ package io.tidemark.scenarios.cli;
 import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.cost.CostBenchmark;
 import io.tidemark.scenarios.cost.FixedRateBenchmark;
+import io.tidemark.scenarios.cost.FullDledgerFile;
 import io.tidemark.scenarios.cost.ModerateRateBenchmark;
 import io.tidemark.scenarios.cost.ReportCostBenchmark;
 import io.tidemark.scenarios.cost.ThreadCostBenchmark;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Spec;
 final class CostCommand implements Callable<Integer> {
 
     private static final String PARTS =
-            "single, slave, controller, fixed-rate, full-load, report, threads or threads-large";
+            "single, slave, controller, fixed-rate, full-load, report, threads, threads-large or dledger-file";
 
     private final PrintWriter out;
 
@@ -116,6 +117,7 @@ final class CostCommand implements Callable<Integer> {
         parts.add(new ReportCostBenchmark());
         parts.add(new ThreadCostBenchmark(false));
         parts.add(new ThreadCostBenchmark(true));
+        parts.add(new FullDledgerFile());
         return parts;
     }
 

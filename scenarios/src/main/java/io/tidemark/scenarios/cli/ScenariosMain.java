@@ -34,6 +34,7 @@ public final class ScenariosMain {
                 .addSubcommand(new PlaygroundCommand(out))
                 .addSubcommand(new DuplicatesCommand(out))
                 .addSubcommand(new CostCommand(out))
+                .addSubcommand(new SoakCommand(out))
                 .setOut(out);
     }
 }

@@ -1,0 +1,113 @@
+package io.tidemark.scenarios.cost;
+
+import io.tidemark.scenarios.replicated.Intervals;
+import io.tidemark.scenarios.replicated.Replication;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.Installation;
+import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.common.message.Message;
+
+/** A DLedger member has nearly filled a log file of the default size. Measures its clean start, and what its crash loses. */
+public record FullDledgerFile() implements Scenario {
+
+    private static final int MESSAGES = 800_000;
+    private static final int BATCH = 1_000;
+    private static final int STARTS = 3;
+    private static final double RATIO_TARGET = 1.1;
+
+    private record Result(long startMillis, long lacking) {}
+
+    @Override
+    public String name() {
+        return "dledger-file";
+    }
+
+    @Override
+    public String description() {
+        return "the clean start and the crash of a DLedger member with a log file of 1 GiB";
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        stage.start(1);
+        Result stock = measure(stage.side(BrokerKind.STOCK));
+        Result plugin = measure(stage.side(BrokerKind.PLUGIN));
+        stage.report()
+                .target(
+                        "a clean start takes %d ms of CPU time against %d"
+                                .formatted(plugin.startMillis(), stock.startMillis()),
+                        plugin.startMillis() <= RATIO_TARGET * stock.startMillis());
+        stage.report()
+                .require(
+                        "after a crash, the queues lack %d of %d messages, and %d on stock"
+                                .formatted(plugin.lacking(), MESSAGES, stock.lacking()),
+                        plugin.lacking() == 0 && stock.lacking() > 0);
+    }
+
+    private static Result measure(Side side) throws Exception {
+        Broker member = new Replication.DLedger(Distribution.V5_3, Intervals.DEFAULT, 1)
+                .installMembers(side)
+                .get(0);
+        List.of("mappedFileSizeCommitLog", "mappedFileSizeConsumeQueue", "maxIndexNum", "maxHashSlotNum")
+                .forEach(member::unset);
+        List.of("-Xmx1g", "-XX:TieredStopAtLevel=4").forEach(member::addJvmOption);
+        member.start();
+        side.createTopicAndGroup(member);
+        fill(side, member);
+
+        long[] millis = new long[STARTS];
+        for (int start = 0; start < STARTS; start++) {
+            member.stop();
+            member.launch();
+            member.awaitStarted();
+            millis[start] = CpuTime.ofProcess(member.process().process().pid()).toMillis();
+            member.awaitAttachedIfConfigured();
+        }
+        Arrays.sort(millis);
+        side.stage().report().note(side.name() + ": starts of " + Arrays.toString(millis) + " ms");
+
+        member.kill();
+        member.start();
+        side.stage().nameServer().awaitMaster(side.topic(), member);
+        member.awaitDispatched();
+        long lacking = MESSAGES - queued(side, member);
+        member.kill();
+        return new Result(millis[STARTS / 2], lacking);
+    }
+
+    private static void fill(Side side, Broker member) throws Exception {
+        side.stage().nameServer().awaitMaster(side.topic(), member);
+        DefaultMQProducer producer = new DefaultMQProducer("filler");
+        producer.setNamesrvAddr(side.stage().nameServer().address());
+        producer.setClientIP(Installation.HOST);
+        producer.setRetryTimesWhenSendFailed(0);
+        producer.setSendMsgTimeout(30_000);
+        producer.start();
+        try {
+            for (int sent = 0; sent < MESSAGES; sent += BATCH) {
+                producer.send(Stream.generate(() -> new Message(side.topic(), new byte[1_000]))
+                        .limit(BATCH)
+                        .toList());
+            }
+        } finally {
+            producer.shutdown();
+        }
+        member.process().await("the queues have all messages", () -> queued(side, member) == MESSAGES);
+    }
+
+    private static long queued(Side side, Broker member) throws IOException {
+        return member.admin().ends(side.topic(), Traffic.QUEUES).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+}
