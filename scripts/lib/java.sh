@@ -2,11 +2,14 @@
 # Shared helpers for all scripts: messages, ports, finding Java 17+ and class paths. Source this file; do not run it.
 # Like the scripts in the package, it must work with the bash 3.2 and the BSD tools of macOS (PortableScriptsTest).
 
-# Java decodes file names by the locale. Without a locale it cannot open files with non-ASCII names.
-case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
-*[Uu][Tt][Ff]*) ;;
-*) if [[ $OSTYPE == darwin* ]]; then export LC_ALL=en_US.UTF-8; else export LC_ALL=C.UTF-8; fi ;;
-esac
+# A locale changes digits, letter case and what [a-z] matches. Java needs one with UTF-8 to open files with non-ASCII names.
+# macOS and older systems with glibc have no C.UTF-8.
+if [[ $OSTYPE == darwin* || (-e /usr/lib/locale/locale-archive && ! -d /usr/lib/locale/C.utf8 && ! -d /usr/lib/locale/C.UTF-8) ]]; then
+    export LC_ALL=en_US.UTF-8
+else
+    export LC_ALL=C.UTF-8
+fi
+unset LANGUAGE
 
 die() { # MESSAGE [EXIT-CODE]
     printf '%s: %s\n' "${0##*/}" "$1" >&2

@@ -9,6 +9,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /** The entry point of {@code scripts/tidemark}. */
 public final class TidemarkMain {
@@ -21,6 +22,7 @@ public final class TidemarkMain {
 
     /** Runs one command and exits the process with its exit code. */
     public static void main(String[] arguments) {
+        Locale.setDefault(Locale.ROOT); // also for the libraries
         prepareJsonInBackground();
         PipeOutput pipe = new PipeOutput(new FileOutputStream(FileDescriptor.out));
         PrintWriter out = new PrintWriter(pipe, true, StandardCharsets.UTF_8);

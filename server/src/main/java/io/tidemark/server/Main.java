@@ -7,6 +7,7 @@ import io.tidemark.raft.thread.Threads;
 import java.security.Security;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import org.slf4j.LoggerFactory;
 
 /** The entry point of a node: {@value CommandLine#USAGE}. {@link NodeExitCode} lists the exit codes. */
@@ -21,6 +22,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
+        Locale.setDefault(Locale.ROOT); // also for the libraries
         if (List.of(arguments).equals(List.of("--version"))) {
             System.out.println("tidemark " + BuildVersion.CURRENT);
             return;

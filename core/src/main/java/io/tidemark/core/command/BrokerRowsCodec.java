@@ -90,7 +90,7 @@ final class BrokerRowsCodec {
             }
         }
         if (rows.positions() < positions) {
-            throw body.corruption("positions=%d, expected %d".formatted(rows.positions(), positions));
+            throw body.corruption("positions=%s, expected %s".formatted(rows.positions(), positions));
         }
         return rows.build();
     }

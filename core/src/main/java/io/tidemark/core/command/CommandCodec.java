@@ -50,7 +50,7 @@ public final class CommandCodec {
         int length = FRAME_BYTES + type.bodyBytes(command);
         if (length > MAX_COMMAND_BYTES) {
             throw new IllegalArgumentException(
-                    "length=%d, expected at most %d: %s".formatted(length, MAX_COMMAND_BYTES, command));
+                    "length=%s, expected at most %s: %s".formatted(length, MAX_COMMAND_BYTES, command));
         }
         byte[] bytes = new byte[length];
         EntryWriter writer = new EntryWriter(bytes);
@@ -77,7 +77,7 @@ public final class CommandCodec {
     public static Command decode(byte[] bytes) throws CommandFormatException {
         if (bytes.length < BYTES_MIN || bytes.length > MAX_COMMAND_BYTES) {
             throw new DamagedCommandException(
-                    "length=%d, expected %d to %d".formatted(bytes.length, BYTES_MIN, MAX_COMMAND_BYTES));
+                    "length=%s, expected %s to %s".formatted(bytes.length, BYTES_MIN, MAX_COMMAND_BYTES));
         }
         int magic = (int) readBigEndian(bytes, 0, VERSION_AT);
         if (magic != MAGIC) {
@@ -87,13 +87,13 @@ public final class CommandCodec {
         int computed = checksum(bytes);
         if (written != computed) {
             throw new DamagedCommandException(
-                    "crc32c=%08x, computed %08x over %d bytes".formatted(written, computed, bytes.length));
+                    "crc32c=%08x, computed %08x over %s bytes".formatted(written, computed, bytes.length));
         }
         int version = bytes[VERSION_AT] & 0xff;
         int type = bytes[TYPE_AT] & 0xff;
         if (version != VERSION) {
             throw new UnknownCommandException(
-                    "version=%d type=%d, this node knows version %d".formatted(version, type, VERSION));
+                    "version=%s type=%s, this node knows version %s".formatted(version, type, VERSION));
         }
         return decode(CommandType.numbered(type), bytes);
     }
@@ -105,7 +105,7 @@ public final class CommandCodec {
 
     private static Command decode(CommandType<?> type, byte[] bytes) throws CommandFormatException {
         if (bytes.length < FRAME_BYTES) {
-            throw new DamagedCommandException("length=%d, expected at least %d".formatted(bytes.length, FRAME_BYTES));
+            throw new DamagedCommandException("length=%s, expected at least %s".formatted(bytes.length, FRAME_BYTES));
         }
         long timeMillis = readBigEndian(bytes, TIME_AT, Long.BYTES);
         if (timeMillis < 0) {

@@ -87,7 +87,7 @@ final class CommitOffsetsCodec implements BodyCodec<CommitOffsets> {
             }
         }
         if (at < positions) {
-            throw body.corruption("positions=%d, expected %d".formatted(at, positions));
+            throw body.corruption("positions=%s, expected %s".formatted(at, positions));
         }
         return new CommitOffsets(timeMillis, rows, rowEnds, queueIds, offsets);
     }

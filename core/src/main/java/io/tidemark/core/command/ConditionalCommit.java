@@ -33,7 +33,7 @@ public record ConditionalCommit(
         for (ConditionalPosition conditional : positions) {
             PositionKey key = conditional.position().key();
             if (!keys.add(key)) {
-                throw new IllegalArgumentException("row=%s queueId=%d appears twice, expected each position once"
+                throw new IllegalArgumentException("row=%s queueId=%s appears twice, expected each position once"
                         .formatted(key.row(), key.queueId()));
             }
             if (fence != null && !RowKey.isOfGroup(key.row(), fence.group())) {

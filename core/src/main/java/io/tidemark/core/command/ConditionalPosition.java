@@ -35,7 +35,7 @@ public record ConditionalPosition(Position position, long condition) {
         String expected = condition == FORWARD ? "at most offset=" + position.offset() : describe(condition);
         return new Rejection(
                 Rejection.Kind.CONDITION_FAILED,
-                "row=%s queueId=%d has %s, expected %s, nothing was changed; read the position again"
+                "row=%s queueId=%s has %s, expected %s, nothing was changed; read the position again"
                         .formatted(position.key().row(), position.key().queueId(), describe(stored), expected));
     }
 

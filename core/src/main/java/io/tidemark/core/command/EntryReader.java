@@ -47,7 +47,7 @@ final class EntryReader {
     int readVarint(String what, int least, int most) throws DamagedCommandException {
         long value = readVarint();
         if (value < least || value > most) {
-            throw corruption("%s=%d, expected %d to %d".formatted(what, value, least, most));
+            throw corruption("%s=%s, expected %s to %s".formatted(what, value, least, most));
         }
         return (int) value;
     }
@@ -60,7 +60,7 @@ final class EntryReader {
         int length = readVarint(what, least, most);
         // Checked after reading the length, so that remaining() excludes the length prefix.
         if (length > remaining()) {
-            throw corruption("%s=%d, expected at most %d".formatted(what, length, remaining()));
+            throw corruption("%s=%s, expected at most %s".formatted(what, length, remaining()));
         }
         String text = new String(bytes, at, length, StandardCharsets.ISO_8859_1);
         at += length;

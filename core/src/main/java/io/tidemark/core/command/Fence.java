@@ -36,7 +36,7 @@ public record Fence(String group, String scope, long token, long sequence) {
         String subject = "group=" + group + (scope.isEmpty() ? "" : " scope=" + scope);
         String state = current == null
                 ? " has no claim"
-                : " is claimed by owner=%s with token=%d sequence=%d"
+                : " is claimed by owner=%s with token=%s sequence=%s"
                         .formatted(current.owner(), current.token(), current.sequence());
         return new Rejection(Rejection.Kind.FENCED, "fenced: " + cause + ", nothing was changed; " + subject + state);
     }

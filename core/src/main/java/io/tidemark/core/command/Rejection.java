@@ -28,7 +28,7 @@ public record Rejection(Kind kind, String remark) {
     static Rejection fenced(String broker, String cause, @Nullable Claim current) {
         String state = current == null
                 ? " has no claim"
-                : " is claimed by owner=%s with epoch=%d token=%d sequence=%d"
+                : " is claimed by owner=%s with epoch=%s token=%s sequence=%s"
                         .formatted(
                                 current.claimant().owner(),
                                 current.claimant().epoch(),

@@ -51,7 +51,7 @@ final class RestoreOffsetsCodec implements BodyCodec<RestoreOffsets> {
             PositionKey key = keys.read(body);
             if (!offsets.isEmpty() && key.compareTo(offsets.lastKey()) <= 0) {
                 throw body.corruption(
-                        "key=%s queueId=%d is not in ascending order".formatted(key.row(), key.queueId()));
+                        "key=%s queueId=%s is not in ascending order".formatted(key.row(), key.queueId()));
             }
             offsets.put(key, body.readVarint("hasOffset", 0, 1) == 1 ? body.readVarint() : OffsetView.NONE);
         }

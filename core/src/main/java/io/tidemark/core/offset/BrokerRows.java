@@ -180,7 +180,7 @@ public final class BrokerRows {
             }
             if (queueId < nextQueueId || queueId > PositionKey.QUEUE_ID_MAX || offset < 0) {
                 throw new IllegalArgumentException(
-                        "row=%s queueId=%d offset=%d, expected a queueId of %d to %d and an offset of 0 or more"
+                        "row=%s queueId=%s offset=%s, expected a queueId of %s to %s and an offset of 0 or more"
                                 .formatted(keys[rows - 1], queueId, offset, nextQueueId, PositionKey.QUEUE_ID_MAX));
             }
             if (positions == words.length) {

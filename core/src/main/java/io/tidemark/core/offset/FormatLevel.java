@@ -67,7 +67,7 @@ public final class FormatLevel {
      */
     public static int requireSupported(int level) {
         if (level < OLDEST || level > NEWEST) {
-            throw new IllegalArgumentException("formatLevel=%d, expected %d to %d".formatted(level, OLDEST, NEWEST));
+            throw new IllegalArgumentException("formatLevel=%s, expected %s to %s".formatted(level, OLDEST, NEWEST));
         }
         return level;
     }

@@ -74,7 +74,7 @@ final class NameRules {
         int length = to - from;
         if (length == 0 || length > lengthMax) {
             throw new InvalidPositionException(
-                    field, "%s length=%d, expected 1 to %d".formatted(nameOf(field), length, lengthMax));
+                    field, "%s length=%s, expected 1 to %s".formatted(nameOf(field), length, lengthMax));
         }
         int found = 0;
         for (int i = from; i < to; i++) {
@@ -93,7 +93,7 @@ final class NameRules {
         String extra = ((allowed & DOT) == 0 ? "" : ".") + ((allowed & PLUS) == 0 ? "" : "+");
         return new InvalidPositionException(
                 field,
-                "%s has character U+%04X at %d, expected only [%%|a-zA-Z0-9_-%s]"
+                "%s has character U+%04X at %s, expected only [%%|a-zA-Z0-9_-%s]"
                         .formatted(nameOf(field), (int) text.charAt(at), at - from, extra));
     }
 

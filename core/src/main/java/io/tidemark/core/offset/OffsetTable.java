@@ -79,7 +79,7 @@ public final class OffsetTable {
             TableSummary before = table.summary();
             long changesBefore = changes;
             if (index <= before.index() || term < before.term()) {
-                throw new IllegalArgumentException("index=%d term=%d, expected to follow index=%d term=%d"
+                throw new IllegalArgumentException("index=%s term=%s, expected to follow index=%s term=%s"
                         .formatted(index, term, before.index(), before.term()));
             }
             rejection = "a command failed while it was being applied";
@@ -319,7 +319,7 @@ public final class OffsetTable {
             for (UnseenChange change : unseen) {
                 if (change.queueId() != UnseenChange.WHOLE_ROW
                         && content.offset(new PositionKey(change.row(), change.queueId())) == OffsetView.NONE) {
-                    throw new IllegalArgumentException("row=%s queueId=%d has an unseen change, but no offset"
+                    throw new IllegalArgumentException("row=%s queueId=%s has an unseen change, but no offset"
                             .formatted(change.row(), change.queueId()));
                 }
             }
@@ -360,7 +360,7 @@ public final class OffsetTable {
             }
             if (bookmarked.positions() != bookmark.positions()) {
                 throw new IllegalArgumentException(
-                        "positions=%d, but its rows have %d".formatted(bookmark.positions(), bookmarked.positions()));
+                        "positions=%s, but its rows have %s".formatted(bookmark.positions(), bookmarked.positions()));
             }
             table.addBookmark(bookmark, bookmarked);
             rows.built = true;

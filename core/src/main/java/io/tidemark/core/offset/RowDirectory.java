@@ -238,13 +238,13 @@ final class RowDirectory {
         int size = row == null ? 0 : row.size();
         if (row == null || (seconds.length != 1 && seconds.length != size)) {
             throw new IllegalArgumentException(
-                    "row=%s has %d positions, but %d times".formatted(key, size, seconds.length));
+                    "row=%s has %s positions, but %s times".formatted(key, size, seconds.length));
         }
         for (int i = 0; i < size; i++) {
             long time = seconds[seconds.length == 1 ? 0 : i];
             if (time < 0 || time > SECONDS_MAX) {
                 throw new IllegalArgumentException(
-                        "row=%s has the time %d, expected 0 to %d".formatted(key, time, SECONDS_MAX));
+                        "row=%s has the time %s, expected 0 to %s".formatted(key, time, SECONDS_MAX));
             }
             row.setMoved(i, (int) time);
         }

@@ -46,7 +46,7 @@ public final class RowKey {
         // Check the length first, to bound both the scan and the error message.
         if (row.length() > LENGTH_MAX) {
             throw new InvalidPositionException(
-                    Field.TOPIC, "row length=%d, expected at most %d".formatted(row.length(), LENGTH_MAX));
+                    Field.TOPIC, "row length=%s, expected at most %s".formatted(row.length(), LENGTH_MAX));
         }
         int afterTopic = row.indexOf(SEPARATOR);
         if (afterTopic < 0) {

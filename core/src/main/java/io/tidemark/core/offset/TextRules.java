@@ -8,11 +8,11 @@ final class TextRules {
     static void requirePrintableAscii(String field, String text, int lengthMin, int lengthMax) {
         if (text.length() < lengthMin || text.length() > lengthMax) {
             throw new IllegalArgumentException(
-                    "%s length=%d, expected %d to %d".formatted(field, text.length(), lengthMin, lengthMax));
+                    "%s length=%s, expected %s to %s".formatted(field, text.length(), lengthMin, lengthMax));
         }
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
-                throw new IllegalArgumentException("%s has character U+%04X at %d, expected printable ASCII"
+                throw new IllegalArgumentException("%s has character U+%04X at %s, expected printable ASCII"
                         .formatted(field, (int) text.charAt(i), i));
             }
         }
@@ -23,11 +23,11 @@ final class TextRules {
         int length = text.codePointCount(0, text.length());
         if (length > codePointsMax) {
             throw new IllegalArgumentException(
-                    "%s length=%d, expected at most %d characters".formatted(field, length, codePointsMax));
+                    "%s length=%s, expected at most %s characters".formatted(field, length, codePointsMax));
         }
         for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
             if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {
-                throw new IllegalArgumentException("%s has the unpaired surrogate U+%04X at %d, expected Unicode text"
+                throw new IllegalArgumentException("%s has the unpaired surrogate U+%04X at %s, expected Unicode text"
                         .formatted(field, text.codePointAt(i), i));
             }
         }

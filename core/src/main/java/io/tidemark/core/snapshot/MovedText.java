@@ -91,7 +91,7 @@ final class MovedText {
     private static long age(long movedSeconds, long timeMillis) {
         if (movedSeconds > timeMillis / 1_000) {
             throw new IllegalStateException(
-                    "movedSeconds=%d is after the table's timeMillis=%d".formatted(movedSeconds, timeMillis));
+                    "movedSeconds=%s is after the table's timeMillis=%s".formatted(movedSeconds, timeMillis));
         }
         return movedSeconds == 0 ? 0 : timeMillis / 1_000 - movedSeconds + 1;
     }

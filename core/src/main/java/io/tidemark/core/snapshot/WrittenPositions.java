@@ -40,7 +40,7 @@ final class WrittenPositions {
     void requireAll(TableSummary summary) {
         if (positions != summary.positions() || hash != summary.hash()) {
             throw new IllegalStateException(
-                    "table at index=%d has positions=%d tableHash=%016x, but its summary has positions=%d tableHash=%016x"
+                    "table at index=%s has positions=%s tableHash=%016x, but its summary has positions=%s tableHash=%016x"
                             .formatted(summary.index(), positions, hash, summary.positions(), summary.hash()));
         }
     }

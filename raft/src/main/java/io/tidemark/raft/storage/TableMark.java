@@ -30,7 +30,7 @@ final class TableMark {
      */
     static Optional<String> contradiction(@Nullable Message fileMeta, TableSummary found) {
         String marked = fileMeta instanceof LocalFileMeta meta ? text(meta) : "";
-        return marked.isEmpty() || marked.equals(text(found))
+        return marked.isEmpty() || withAsciiDigits(marked).equals(text(found))
                 ? Optional.empty()
                 : Optional.of("it holds " + text(found) + ", but its snapshot directory is for " + marked);
     }
@@ -43,6 +43,13 @@ final class TableMark {
     }
 
     private static String text(TableSummary summary) {
-        return "index=%d tableHash=%016x".formatted(summary.index(), summary.hash());
+        return "index=%s tableHash=%016x".formatted(summary.index(), summary.hash());
+    }
+
+    /** Releases up to 0.6.0 write the index with the digits of their locale. */
+    private static String withAsciiDigits(String mark) {
+        StringBuilder ascii = new StringBuilder();
+        mark.chars().forEach(c -> ascii.appendCodePoint(Character.isDigit(c) ? '0' + Character.digit(c, 10) : c));
+        return ascii.toString();
     }
 }

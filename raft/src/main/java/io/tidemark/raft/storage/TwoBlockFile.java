@@ -96,7 +96,7 @@ final class TwoBlockFile {
         byte[] content = Files.readAllBytes(path);
         if (content.length != BLOCKS * BLOCK_BYTES) {
             throw new CorruptFileException(
-                    path, "it has %d bytes, expected %d".formatted(content.length, BLOCKS * BLOCK_BYTES));
+                    path, "it has %s bytes, expected %s".formatted(content.length, BLOCKS * BLOCK_BYTES));
         }
         Map<String, String> first = parse(Arrays.copyOf(content, BLOCK_BYTES));
         long firstSequence = takeSequence(first);
@@ -112,7 +112,7 @@ final class TwoBlockFile {
             sequence = NOT_READ;
             throw new CorruptFileException(
                     path,
-                    "its blocks have sequence=%d and sequence=%d, which are not consecutive"
+                    "its blocks have sequence=%s and sequence=%s, which are not consecutive"
                             .formatted(firstSequence, secondSequence));
         }
         return firstSequence > secondSequence ? first : second;
@@ -140,7 +140,7 @@ final class TwoBlockFile {
         all.putAll(fields);
         byte[] rendered = text.render(all);
         if (rendered.length > BLOCK_BYTES) {
-            throw new IOException("file=%s: cannot write %d bytes, expected at most %d: %s"
+            throw new IOException("file=%s: cannot write %s bytes, expected at most %s: %s"
                     .formatted(path, rendered.length, BLOCK_BYTES, fields));
         }
         byte[] block = Arrays.copyOf(rendered, BLOCK_BYTES);
