@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# The directory authority/ of a site, which has its lists, keys and secrets. Source this file, and call it in the site.
+# The directory authority/ of a site, which has its lists and keys. Source this file, and call it in the draft.
+# shellcheck disable=SC2154 # bin/site sets the variables
 
 readonly certificate_days=365 ca_days=3650
 
@@ -45,42 +46,63 @@ certify() { # NAME EXTENSIONS OPTION-OF-X509...
     if [[ ! -e $name.key ]]; then
         generate "$name.key" genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:named_curve
     fi
-    generate "$name.csr" req -new -key "$name.key" -subj "/O=Tidemark $(<authority/id)/CN=$1"
+    generate "$name.csr" req -new -key "$name.key" -subj "/O=Tidemark $(lines authority/id)/CN=$1"
     printf '%b\n' "$2" >"$name.ext"
     generate "$name.crt" x509 -req -sha256 -in "$name.csr" -extfile "$name.ext" -set_serial "0x$(openssl rand -hex 15)" "${@:3}"
     rm "$name.csr" "$name.ext"
 }
 
 # The Raft port has a CA of its own, because its certificates make a peer a member.
-open_authority() {
+create_authority() { # PORT
     local ca
-    touch authority/{nodes,brokers,people,more-accounts.conf}
-    [[ -e authority/id ]] || generate authority/id rand -hex 8
+    touch authority/{nodes,brokers,people,more-accounts.conf,generated}
+    echo "$1" >authority/port
+    echo 0 >authority/serial
+    generate authority/id rand -hex 8
     for ca in ca raft-ca; do
-        [[ -e authority/$ca.crt ]] ||
-            certify "$ca" 'basicConstraints=critical,CA:TRUE\nkeyUsage=critical,keyCertSign' -signkey "authority/$ca.key" -days $ca_days
+        certify "$ca" 'basicConstraints=critical,CA:TRUE\nkeyUsage=critical,keyCertSign' -signkey "authority/$ca.key" -days $ca_days
+    done
+}
+
+# Prints the files that the hosts depend on, beside those of every site. A later run must not make them again.
+list_generated() {
+    lines authority/nodes | awk '{ print $1 ".key"; print "raft-" $1 ".key" }'
+    lines authority/people | sed 's/$/.secret/'
+    find authority -name '*.previous' | sed 's|.*/||'
+}
+
+# A site of 0.6.0 has neither that list nor a serial number.
+adopt_older_site() {
+    echo 0 >authority/serial
+    {
+        find authority -name '*.host' | sed 's|.*/||; s/host$/key/'
+        find .. -maxdepth 1 -type d -name 'operator-*' | sed 's|^\.\./operator-||; s/$/.secret/'
+    } >authority/generated
+}
+
+check_authority() {
+    local file missing=''
+    [[ -e authority/generated || -e authority/serial ]] || adopt_older_site
+    for file in generated people more-accounts.conf; do [[ -e authority/$file ]] || missing+=" $file"; done
+    touch authority/{generated,people}
+    for file in id port serial nodes brokers {ca,raft-ca}.{key,crt} {broker,monitor}.secret $({ echo ops.secret && lines authority/generated; } | sort -u); do
+        [[ -s authority/$file ]] || is_given_up "$file" || missing+=" $file"
+    done
+    [[ -z $missing ]] ||
+        die "$site/authority lacks$missing. The hosts depend on that, so put it back from your copy. --rotate NAME replaces a secret that is lost for good. Nothing was written."
+    check_list authority/serial '(0|[1-9][0-9]{0,8})' 7
+    check_list authority/port '[1-9][0-9]{3,4}' 7911
+    for file in authority/{ca,raft-ca,n[0-9]*,raft-n[0-9]*}.crt; do
+        [[ ! -e $file || $(openssl x509 -in "$file" -noout -pubkey 2>&1) == "$(openssl pkey -in "${file%.crt}.key" -pubout 2>&1)" ]] ||
+            die "$site/$file does not fit its key. Put both back from your copy. Nothing was written."
     done
 }
 
 issue() { # CA NAME HOST RENEW
     local kind=DNS
-    if [[ -e authority/$2.crt && $4 == 0 ]] && grep -qsxF "$3" "authority/$2.host"; then return; fi
+    if [[ -e authority/$2.crt && $4 == 0 ]] && [[ -e authority/$2.host && $3 == "$(lines "authority/$2.host")" ]]; then return; fi
     [[ $3 == *[A-Za-z]* ]] || kind=IP
     certify "$2" "subjectAltName=$kind:$3\\nextendedKeyUsage=serverAuth,clientAuth" \
         -CA "authority/$1.crt" -CAkey "authority/$1.key" -days $certificate_days
     echo "$3" >"authority/$2.host"
-}
-
-account() { # NAME PERMISSION
-    [[ -e authority/$1.secret ]] || generate "authority/$1.secret" rand -hex 20
-    printf '%s\n' "$1.secretKey=$(<"authority/$1.secret")" "$1.$2"
-}
-
-accounts_file() {
-    local name
-    echo "# Written by bin/site. Add further accounts to the site's authority/more-accounts.conf, and not here."
-    while read -r name; do account "$name" '*@*=ADMIN'; done < <(lines authority/people)
-    account broker "brokers=$(lines authority/brokers | paste -sd, -)"
-    account monitor '*@*=GET'
-    LC_ALL=C sed $'1s/^\xef\xbb\xbf//' authority/more-accounts.conf
 }

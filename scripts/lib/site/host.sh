@@ -7,14 +7,39 @@ here=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/lib/java.sh
 source "$here/java.sh"
 # shellcheck disable=SC2034 # site.env sets these, and each script uses some
-declare id='' version='' servers='' node='' page='' brokers='' account=''
+declare id='' serial='' version='' servers='' node='' host='' page='' brokers='' account=''
 # shellcheck source=/dev/null
 source "$here/site.env"
 
-# Replaces a file in one step, so that a running process reads either the old or the new one.
-put() { # OWNER MODE SOURCE TARGET
-    install -D -o "$1" -m "$2" "$3" "$4.new"
-    mv -f "$4.new" "$4"
+declare -A staged=()
+unpacked=''
+trap 'for target in "${!staged[@]}"; do rm -f "$target.tidemark-new"; done; [[ -z $unpacked ]] || rm -rf "$unpacked"' EXIT
+
+refuse() { # MESSAGE [EXIT-CODE]
+    die "$1 Nothing was changed." "${2:-1}"
+}
+
+# Writes a file beside its target. No target changes before `commit`, so a full disk changes none.
+stage() { # OWNER[:GROUP] MODE SOURCE TARGET
+    staged[$4]=1
+    if ! { install -D -m 600 "$3" "$4.tidemark-new" && chown "$1" "$4.tidemark-new" && chmod "$2" "$4.tidemark-new"; }; then
+        refuse "cannot write $4. Correct the cause above, or use sudo."
+    fi
+}
+
+# Replaces each file in one step, so that a running process reads either the old or the new one.
+commit() {
+    local target
+    for target in "${!staged[@]}"; do mv -f "$target.tidemark-new" "$target"; done
+    staged=()
+}
+
+# The record has a site's id and the serial number of its run. The scripts of 0.6.0 expect only the id, so they refuse too.
+check_serial() { # RECORD
+    local installed
+    read -r _ installed <"$1"
+    ((serial >= ${installed:-0})) ||
+        refuse "$here is from run $serial of bin/site, but this host has run $installed. It would take back later changes. Copy the current directory here."
 }
 
 need_systemd() {
@@ -25,41 +50,56 @@ check_host() {
     ((EUID == 0)) || die "this needs root. Run: sudo $0"
     # A service gets neither JAVA_HOME nor this shell's PATH.
     JAVA_HOME='' PATH=/usr/local/bin:/usr/bin:/bin java_home_with java >/dev/null ||
-        die 'no Java 17 or newer was found. Install one (on Debian: apt-get install default-jre-headless), or link yours as /usr/local/bin/java.'
-    if [[ -n $(ls -A /etc/tidemark 2>/dev/null) ]] && ! grep -qsxF "$id" /etc/tidemark/site; then
-        die '/etc/tidemark belongs to another site, or was written by hand. Use another host, or first remove that installation. Nothing was changed.'
+        refuse 'no Java 17 or newer was found. Install default-jre-headless on Debian, openjdk-17-jre-headless on Ubuntu, or java-21-openjdk-headless on Red Hat. Or link yours as /usr/local/bin/java.'
+    if [[ -n $(find /etc/tidemark/ ! -type d 2>/dev/null) ]]; then
+        grep -qswF "$id" /etc/tidemark/site ||
+            refuse '/etc/tidemark belongs to another site, or was written by hand. Use another host, or first remove that installation.'
+        check_serial /etc/tidemark/site
     fi
-    [[ -L /opt/tidemark || ! -e /opt/tidemark ]] || die '/opt/tidemark is not a link. Move it away. Nothing was changed.'
+    [[ -L /opt/tidemark || ! -e /opt/tidemark ]] || refuse '/opt/tidemark is not a link. Move it away.'
 }
 
-# Without UPGRADE, a host keeps its release: a new account must not change what the next restart runs.
-install_package() { # UPGRADE
-    local release=tidemark-$version
+# Sets `package` to the release that this host will run. Without UPGRADE, a host keeps its own: a new account must not change
+# what the next restart runs.
+stage_package() { # UPGRADE
+    package=/opt/tidemark-$version
     if [[ -e /opt/tidemark && $1 == 0 ]]; then
-        [[ $(readlink /opt/tidemark) == "$release" ]] || echo "This host keeps $(readlink /opt/tidemark). Add --upgrade for $version."
-        return
+        [[ /opt/tidemark -ef $package ]] || echo "This host keeps $(readlink /opt/tidemark). Add --upgrade for $version."
+        package=/opt/tidemark
+    elif [[ ! -d $package ]]; then
+        package+=.new
+        unpacked=$package
+        mkdir -p "$package"
+        tar -xf "$here/package.tar" --no-same-owner -C "$package" || refuse "cannot unpack $here/package.tar. Copy it again, or free space in /opt."
+        chmod -R u=rwX,go=rX "$package"
     fi
-    if [[ ! -d /opt/$release ]]; then
-        mkdir -p "/opt/$release.new"
-        tar -xf "$here/package.tar" --no-same-owner -C "/opt/$release.new"
-        chmod -R u=rwX,go=rX "/opt/$release.new"
-        mv "/opt/$release.new" "/opt/$release"
-    fi
-    ln -sfn "$release" /opt/tidemark
 }
 
-install_command() {
-    put root 644 <(echo "$id") /etc/tidemark/site
-    put root 644 <(echo "$servers") /etc/tidemark/servers
-    put root 644 "$here/ca.crt" /etc/tidemark/tls/ca.crt
-    put root 755 /opt/tidemark/bin/lib/site/tidemark /usr/local/bin/tidemark
+stage_command() {
+    stage root 644 <(echo "$id $serial") /etc/tidemark/site
+    stage root 644 <(echo "$servers") /etc/tidemark/servers
+    stage root 644 "$here/ca.crt" /etc/tidemark/tls/ca.crt
+    stage root 755 "$package/bin/lib/site/tidemark" /usr/local/bin/tidemark
 }
 
-install_units() { # UNIT...
+stage_units() { # UNIT...
     local name
     getent passwd tidemark >/dev/null || useradd --system --user-group --home-dir /var/lib/tidemark --shell /usr/sbin/nologin tidemark
-    for name; do put root 644 "/opt/tidemark/conf/systemd/$name" "/etc/systemd/system/$name"; done
-    systemctl daemon-reload
+    for name; do stage root 644 "$package/conf/systemd/$name" "/etc/systemd/system/$name"; done
+}
+
+commit_with_package() {
+    [[ -z $unpacked ]] || mv "$unpacked" "/opt/tidemark-$version"
+    [[ $package == /opt/tidemark ]] || ln -sfn "tidemark-$version" /opt/tidemark
+    commit
+    # Red Hat's sudo does not search /usr/local/bin.
+    [[ -e /usr/bin/tidemark ]] || ln -s /usr/local/bin/tidemark /usr/bin/tidemark 2>/dev/null ||
+        echo '/usr/bin is read-only. If sudo does not find tidemark, write /usr/local/bin/tidemark.'
+}
+
+# Prints a user's present account, if any.
+account_of() { # USER
+    runuser -u "$1" -- sh -c '! test -e ~/.config/tidemark/account || cat ~/.config/tidemark/account'
 }
 
 # Writes as the user, who controls the links in the home directory.

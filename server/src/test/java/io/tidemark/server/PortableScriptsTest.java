@@ -48,6 +48,8 @@ class PortableScriptsTest {
                 "start-cache",
                 "site",
                 "lib/site/authority.sh",
+                "lib/site/directories.sh",
+                "lib/site/secrets.sh",
                 "lib/start-cache.sh",
                 "lib/java.sh",
                 "lib/toolchain.sh"

@@ -28,6 +28,7 @@ public final class RocketMqServer implements AutoCloseable {
     private final List<String> jvmOptions = new ArrayList<>();
     private String mainClass;
     private List<String> argumentsBeforeFile = List.of("-c");
+    private boolean writesSettings = true;
     private @Nullable JavaProcess process;
 
     private RocketMqServer(String name, int port, Path settingsFile, String mainClass, RocketMqLauncher launcher) {
@@ -104,6 +105,11 @@ public final class RocketMqServer implements AutoCloseable {
         return settings.containsKey(key);
     }
 
+    /** Leaves the settings file to others from now on. */
+    public void keepSettingsFile() {
+        writesSettings = false;
+    }
+
     /** Sets a broker's store directory. */
     public void useStore(Path store) {
         set("storePathRootDir", store);
@@ -127,11 +133,13 @@ public final class RocketMqServer implements AutoCloseable {
         }
         close();
         Files.createDirectories(settingsFile.getParent());
-        Files.write(
-                settingsFile,
-                settings.entrySet().stream()
-                        .map(setting -> setting.getKey() + "=" + setting.getValue())
-                        .toList());
+        if (writesSettings) {
+            Files.write(
+                    settingsFile,
+                    settings.entrySet().stream()
+                            .map(setting -> setting.getKey() + "=" + setting.getValue())
+                            .toList());
+        }
         List<String> arguments = new ArrayList<>(argumentsBeforeFile);
         arguments.add(settingsFile.toString());
         process = launcher.start(jvmOptions, mainClass, arguments.toArray(String[]::new));

@@ -16,6 +16,7 @@ import io.tidemark.scenarios.safety.SafetyScenarios;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.saves.SaveScenarios;
 import io.tidemark.scenarios.site.GetStarted;
+import io.tidemark.scenarios.site.SiteAddresses;
 import io.tidemark.scenarios.site.SiteUnderSystemd;
 import io.tidemark.scenarios.survivor.SurvivorScenarios;
 import io.tidemark.scenarios.traffic.Protocol;
@@ -45,7 +46,9 @@ public final class ScenarioCatalog {
         all.add(new TidemarkOutage());
         all.addAll(LagScenario.all());
         all.addAll(ManualScenario.all());
+        all.add(new BrokerTls());
         all.add(new GetStarted());
+        all.add(new SiteAddresses());
         all.add(new SiteUnderSystemd());
         all.add(new PlaygroundTour());
         all.addAll(ReplicatedScenarios.all());

@@ -108,6 +108,11 @@ public final class Broker implements AutoCloseable {
         server.unset(key);
     }
 
+    /** Leaves broker.conf to others from now on. */
+    public void keepSettingsFile() {
+        server.keepSettingsFile();
+    }
+
     public void useStore(Path store) {
         server.useStore(store);
     }

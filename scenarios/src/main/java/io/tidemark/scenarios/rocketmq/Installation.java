@@ -48,6 +48,13 @@ public final class Installation {
         }
     }
 
+    /** Uses a broker's directory that exists. */
+    public Installation(Path home, JavaRuntime java) {
+        this.home = home;
+        this.needsTls = false;
+        this.java = java;
+    }
+
     /** Replaces the Java for the following starts. */
     public void useJava(JavaRuntime next) {
         java = next;

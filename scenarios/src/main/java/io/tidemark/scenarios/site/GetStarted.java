@@ -3,7 +3,6 @@ package io.tidemark.scenarios.site;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 import static io.tidemark.scenarios.site.Hosts.requireText;
 
-import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -13,13 +12,9 @@ import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Properties;
-import java.util.stream.Collectors;
 
 /** Runs every code block of {@code docs/get-started.md}, on a master and a slave under traffic. */
 public final class GetStarted implements Scenario {
@@ -30,7 +25,7 @@ public final class GetStarted implements Scenario {
 
     @Override
     public String description() {
-        return "the guide: a pilot on one node, three nodes, the full mode, a failover and backing out";
+        return "the guide: a pilot on one node, three nodes, the full mode, a failover, a new RocketMQ, backing out, and a second pilot";
     }
 
     @Override
@@ -40,7 +35,13 @@ public final class GetStarted implements Scenario {
         walk.grow();
         walk.protect();
         walk.rehearse();
+        walk.upgradeRocketMq();
         walk.backOut();
+        walk.secondPilot();
+    }
+
+    private interface Step {
+        void run(LinkedRocketMq home) throws Exception;
     }
 
     private static final class Walk {
@@ -50,15 +51,23 @@ public final class GetStarted implements Scenario {
         private final ReplicaSet replicas;
         private final Traffic traffic;
         private final String brokerName;
+        private final List<LinkedRocketMq> homes = new ArrayList<>();
+        private String install = "";
         private String gate = "";
 
         Walk(Stage stage) throws Exception {
             report = stage.report();
             hosts = Hosts.boot(stage);
-            Replication replication = Replication.Controller.onFreePort(false);
+            Replication.Controller replication = Replication.Controller.onFreePort(false);
             stage.launchNameServer(Distribution.V5_3, replication.nameServerSettings());
             stage.nameServer().awaitStarted();
-            replicas = new ReplicaSet(stage.side(BrokerKind.STOCK), replication);
+            while (homes.size() < 2) {
+                homes.add(new LinkedRocketMq(stage, "broker-stock", Distribution.V5_3));
+            }
+            List<Broker> members = homes.stream().map(LinkedRocketMq::broker).toList();
+            members.forEach(replication::configure);
+            replicas = new ReplicaSet(stage.side(BrokerKind.STOCK), replication, members);
+            members.forEach(Broker::keepSettingsFile);
             brokerName = replicas.awaitMaster().name();
             traffic = replicas.traffic(replicas.awaitMaster());
             traffic.start();
@@ -68,13 +77,23 @@ public final class GetStarted implements Scenario {
             report.note("the brokers run, and the guide begins");
             hosts.desk().run(next("bin/site"));
             hosts.install(1, next("cluster form"));
-            String install = next("brokers/install");
+            install = next("brokers/install");
+            report.check(
+                    "a file that the running broker does not use is refused",
+                    () -> requireText(
+                            run(
+                                    homes.get(0),
+                                    "cp /opt/rocketmq/conf/{broker,unused}.conf; ! "
+                                            + install.replace("broker.conf", "unused.conf")),
+                            "broker.conf with -c"));
             gate = next("--allow-observing");
-            roll(install, gate);
-            String figures = next("brokers report");
+            roll(home -> run(home, install), gate);
+            String figures = hosts.node(1).run(next("brokers report"));
+            report.note(figures);
             report.check(
                     "the gate has passed after each restart, and the broker observes",
-                    () -> requireText(hosts.node(1).run(figures), "OBSERVING"));
+                    () -> List.of("OBSERVING", "allAckInSyncStateSet=false", "too early")
+                            .forEach(text -> requireText(figures, text)));
         }
 
         void grow() throws InterruptedException {
@@ -89,7 +108,15 @@ public final class GetStarted implements Scenario {
         }
 
         void protect() throws Exception {
-            roll(next("--mode full"), gate);
+            String full = next("--mode full");
+            roll(
+                    home -> {
+                        run(home, full);
+                        // An operator drains the broker, which makes RocketMQ write its settings file.
+                        home.broker().admin().updateSetting("brokerPermission", 4);
+                        home.broker().admin().updateSetting("brokerPermission", 6);
+                    },
+                    gate);
             String check = next("brokers check");
             report.check(
                     "the broker is protected", () -> requireText(hosts.node(1).run(check), "PROTECTED"));
@@ -108,8 +135,24 @@ public final class GetStarted implements Scenario {
             report.require("no message was skipped", traffic.drain(successor).skipped() == 0);
         }
 
+        void upgradeRocketMq() throws Exception {
+            Recipe page = new Recipe("operating/upgrade.md");
+            String check = page.find("After each start, run `(.*?)`").replace("NAME", brokerName);
+            traffic.producer().start();
+            roll(
+                    home -> {
+                        home.broker().stop();
+                        home.upgrade(Distribution.V5_5_1, page.find("```\n(NEW=.*?)```"));
+                    },
+                    check);
+            report.check(
+                    "the new RocketMQ is protected without its old directory",
+                    () -> requireText(hosts.node(1).run(check), Distribution.V5_5_1.version()));
+        }
+
         void backOut() throws Exception {
-            roll(next("--undo"), "");
+            String undo = next("--undo");
+            roll(home -> run(home, undo), "");
             hosts.node(1).run(next("brokers forget"));
             report.require(
                     "no broker is left to raise an alert",
@@ -117,18 +160,23 @@ public final class GetStarted implements Scenario {
             requireEqual("the blocks that did not run", guide.remaining(), List.of());
         }
 
-        /** Runs commands on the slave and then on the master. A restart and the check follow each. */
-        private void roll(String commands, String check) throws Exception {
+        void secondPilot() throws Exception {
+            roll(home -> run(home, install), gate);
+            report.check(
+                    "a second pilot observes", () -> requireText(hosts.node(1).run(gate), ": OBSERVING"));
+        }
+
+        private String run(LinkedRocketMq home, String commands) {
+            return home.run(hosts.written(""), commands);
+        }
+
+        /** Runs a step on the slave and then on the master. A restart and the check follow each. */
+        private void roll(Step step, String check) throws Exception {
             Broker master = replicas.awaitMaster();
-            for (Broker member : List.of(replicas.others(master).get(0), master)) {
-                pluginSettings(member).keySet().forEach(member::unset);
-                String local = commands.replace("sudo ", "")
-                        .replace("/opt/rocketmq", member.installation().home().toString());
-                String unused = EndedProgram.in(hosts.written(""), List.of("bash", "-ec", local))
-                        .requireSuccess();
-                // Each start writes broker.conf again, from the broker's settings.
-                pluginSettings(member).forEach(member::set);
-                member.stop();
+            homes.sort(Comparator.comparing(home -> home.broker().equals(master)));
+            for (LinkedRocketMq home : homes) {
+                step.run(home);
+                home.broker().stop();
                 replicas.startKilledMembers();
                 hosts.node(1).run(check);
                 replicas.awaitReplicated(replicas.awaitMaster());
@@ -137,17 +185,6 @@ public final class GetStarted implements Scenario {
 
         private String next(String expected) {
             return hosts.localize(guide.next(expected)).replace("broker-a", brokerName);
-        }
-
-        private static Map<String, String> pluginSettings(Broker member) throws IOException {
-            Properties settings = new Properties();
-            try (Reader conf =
-                    Files.newBufferedReader(member.installation().conf().resolve("broker.conf"))) {
-                settings.load(conf);
-            }
-            return settings.stringPropertyNames().stream()
-                    .filter(key -> key.startsWith("tidemark"))
-                    .collect(Collectors.toMap(key -> key, settings::getProperty));
         }
     }
 }

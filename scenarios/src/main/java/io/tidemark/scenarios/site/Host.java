@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.awaitility.Awaitility;
@@ -16,11 +17,12 @@ final class Host implements AutoCloseable {
     private final Path root;
     private final Process process;
 
-    /** Boots the host. It halts when this JVM ends, at the latest. */
-    Host(Path root) throws IOException {
+    /** Boots the host. It halts when this JVM ends, at the latest. Its launcher may follow a command such as unshare. */
+    Host(Path root, String... wrapper) throws IOException {
         this.root = Files.createDirectories(root);
-        this.process = new ProcessBuilder(
-                        Machine.tree().resolve("scripts/lib/test-host").toString(), root.toString())
+        List<String> command = new ArrayList<>(List.of(wrapper));
+        command.addAll(List.of(Machine.tree().resolve("scripts/lib/test-host").toString(), root.toString()));
+        this.process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(root.resolve("console.log").toFile())
                 .start();
@@ -63,6 +65,7 @@ final class Host implements AutoCloseable {
                                 "--pid",
                                 "--uts",
                                 "--ipc",
+                                "--net",
                                 "env",
                                 "-iC/root",
                                 "HOME=/root",

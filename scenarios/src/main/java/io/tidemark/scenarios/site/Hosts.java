@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The manual's workstation, which has the package, and its three nodes' hosts. Each node has its own loopback address. */
-record Hosts(Host desk, List<Host> nodes, int port, String version) {
-    static Hosts boot(Stage stage) throws IOException {
+record Hosts(Host desk, List<Host> nodes, int port) {
+    /** Returns the package, if this machine can run hosts. */
+    static Path archive() throws IOException {
         for (String program : List.of("openssl", "curl", "systemd-nspawn")) {
             require(program);
         }
@@ -29,13 +30,18 @@ record Hosts(Host desk, List<Host> nodes, int port, String version) {
         if (!Files.exists(archive)) {
             throw new MissingToolException(archive + " is missing; run scripts/package");
         }
+        return archive;
+    }
+
+    static Hosts boot(Stage stage) throws IOException {
+        Path archive = archive();
         List<Host> hosts = new ArrayList<>();
         for (String name : List.of("desk", "n1", "n2", "n3")) {
             hosts.add(stage.own(new Host(stage.directory().resolve(name))));
         }
         hosts.forEach(Host::awaitBoot);
         hosts.get(0).receive(archive);
-        return new Hosts(hosts.get(0), hosts.subList(1, 4), new FreePorts().nextRange("127.0.0.1", 3), version);
+        return new Hosts(hosts.get(0), hosts.subList(1, 4), new FreePorts().nextRange("127.0.0.1", 3));
     }
 
     static void require(String program) {

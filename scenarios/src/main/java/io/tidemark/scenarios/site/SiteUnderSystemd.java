@@ -32,7 +32,7 @@ public final class SiteUnderSystemd implements Scenario {
     public void run(Stage stage) throws Exception {
         Hosts.require("certutil");
         Hosts.require("chromedriver");
-        Build earlier = Build.released("0.5.0");
+        Build earlier = Build.released("0.6.0");
         Hosts hosts = Hosts.boot(stage);
         Recipe page = new Recipe("operating/install.md");
         Report report = stage.report();
@@ -103,18 +103,18 @@ public final class SiteUnderSystemd implements Scenario {
     private static void upgrade(Hosts hosts, Build earlier) throws IOException {
         Host node = hosts.node(3);
         node.receive(earlier.tree().resolve("server/target/lib"));
-        node.receive(earlier.tree().resolve("server/target/tidemark-server-0.5.0.jar"));
+        node.receive(earlier.tree().resolve("server/target/tidemark-server-0.6.0.jar"));
         node.run("""
         systemctl stop tidemark@n3
-        mv /opt/$(readlink /opt/tidemark) /opt/tidemark-0.5.0
-        ln -sfn tidemark-0.5.0 /opt/tidemark
+        mv /opt/$(readlink /opt/tidemark) /opt/tidemark-0.6.0
+        ln -sfn tidemark-0.6.0 /opt/tidemark
         rm /opt/tidemark/lib/{tidemark-core-*,server/*}
         cp lib/* tidemark-server-* /opt/tidemark/lib/server
         systemctl start tidemark@n3
         """);
-        hosts.node(1).await("tidemark cluster status -o json | grep -F '\"0.5.0\"'");
+        hosts.node(1).await("tidemark cluster status -o json | grep -F '\"0.6.0\"'");
         hosts.install(3, new Recipe("operating/upgrade.md").find("(sudo n1/install --upgrade)"));
-        requireEqual("an old node", node.run("tidemark cluster status -o json").contains("\"0.5.0\""), false);
+        requireEqual("an old node", node.run("tidemark cluster status -o json").contains("\"0.6.0\""), false);
     }
 
     private static void backUp(Hosts hosts) {

@@ -1,0 +1,72 @@
+package io.tidemark.scenarios.site;
+
+import static io.tidemark.scenarios.site.Hosts.requireText;
+
+import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Stage;
+import java.nio.file.Path;
+
+/** Installs single nodes on a host that has a network of its own, under names and addresses that are not plainly its own. */
+public final class SiteAddresses implements Scenario {
+
+    private static final String OWN = "192.0.2.1";
+    private static final String PUBLIC = "198.51.100.1";
+
+    @Override
+    public String name() {
+        return "site-addresses";
+    }
+
+    @Override
+    public String description() {
+        return "a node's name resolves to loopback, its address is translated, and its first start fails";
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        Hosts.require("nft");
+        Path archive = Hosts.archive();
+        Host host = stage.own(new Host(stage.directory().resolve("host"), "unshare", "--net"));
+        host.awaitBoot();
+        host.receive(archive);
+        host.run("""
+            tar -xzf tidemark-*.tar.gz --strip-components=1
+            ip link set lo up
+            ip address add %s/32 dev lo
+            echo '127.0.1.1 tm1' >>/etc/hosts
+            mkdir /run/{upper,work}
+            mount -t overlay overlay -o lowerdir=/usr/bin,upperdir=/run/upper,workdir=/run/work /usr/bin
+            bin/site named --nodes tm1 --brokers a
+            bin/site translated --nodes %s --brokers a
+            """.formatted(OWN, PUBLIC));
+        Report report = stage.report();
+        report.check("another host's address is refused, and nothing is installed", () -> {
+            requireText(host.run("! translated/n1/install"), "--translated");
+            Report.requireEqual("what is left", host.run("find /etc /opt -name '*tidemark*'"), "");
+        });
+        report.check("a node that fails to start does not stay enabled", () -> {
+            requireText(
+                    host.run("cp -a named/n1 .; echo positionsMax=many >>n1/n1.conf; ! n1/install"), "positionsMax");
+            host.run("! systemctl is-enabled tidemark@n1");
+        });
+        report.check("a name for 127.0.1.1 is reachable, and Red Hat's sudo finds the command", () -> {
+            requireText(
+                    host.run("named/n1/install; PATH=/usr/sbin:/usr/bin tidemark cluster form --execute"),
+                    "Bootstrapped");
+            host.run("for port in 7911 7912 7913; do : </dev/tcp/" + OWN + "/$port; done");
+        });
+        report.check(
+                "a node is reachable behind a translated address, also after its next installation",
+                () -> host.run("""
+            systemctl disable --now tidemark@n1
+            rm -r /etc/tidemark /var/lib/tidemark
+            ip route add default dev lo
+            nft 'add table nat; add chain nat out { type nat hook output priority 0; }; add rule nat out ip daddr %s dnat %s'
+            translated/n1/install --translated
+            tidemark cluster form --execute
+            translated/n1/install --upgrade
+            tidemark groups list
+            """.formatted(PUBLIC, OWN)));
+    }
+}
