@@ -16,7 +16,7 @@ spec:
       type: RuntimeDefault
   initContainers:
     - name: tidemark-plugin
-      image: tidemark:0.6.0
+      image: tidemark:0.7.0
       securityContext:
         allowPrivilegeEscalation: false
         capabilities:

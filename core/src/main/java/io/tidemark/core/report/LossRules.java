@@ -29,7 +29,7 @@ final class LossRules {
 
     List<Loss> apply(SiteReport.Failovers failovers) {
         if (possibleMasters().findAny().isEmpty()) {
-            return only(Loss.UNKNOWN, "Not known until its master reports, with a jar and nodes newer than 0.6.0.");
+            return only(Loss.UNKNOWN, "Not known until its master reports, with a jar and nodes of 0.7.0 or later.");
         }
         if (hasDledger) {
             release("5\\.[2-5]\\..*")
