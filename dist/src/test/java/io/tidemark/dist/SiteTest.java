@@ -67,6 +67,8 @@ class SiteTest {
         new --nodes a                         | needs --nodes and --brokers
         new --nodes a --brokers "a;b"         | a brokerName
         site --accounts monitor               | not for people
+        new --nodes a --brokers a --renew     | there is no site at new
+        site --rotate nobody                  | one of: broker monitor ops
         site --port 8000                      | already has the port 7911
         docs --nodes a --brokers a            | is not empty
         """)
@@ -79,6 +81,7 @@ class SiteTest {
     @ValueSource(
             strings = {
                 "brokerName = broker-a",
+                "brokerName=bro\\\n ker-a\nnamesrvAddr=a:1;\\\ntidemark2:9876\n#\\\nb=c\\\\\n",
                 "brokerName=broker-a\r\nbrokerId=0\r\n",
                 "# \u00d6\u00f7\nbrokerName: eu-1\na=b\\"
             })
@@ -156,6 +159,75 @@ class SiteTest {
         assertThat(run("! " + INSTALL + " --undo")).contains("no settings of the plug-in");
         assertThat(run("echo tidemarkMode=obsrve >>mq/conf/broker.conf; ! " + INSTALL))
                 .contains("obsrve, expected");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "broker.secret",
+                "ca.key ca.crt",
+                "n1.key",
+                "id",
+                "more-accounts.conf",
+                "ops.secret generated serial"
+            })
+    void laterRunNamesALostFileAndWritesNothing(String files) {
+        String before = run("rm -rf lost; cp -al site lost; (cd lost/authority; rm " + files + "); " + listing("lost"));
+
+        assertThat(run("! bin/site lost --accounts alice --nodes 10.0.0.2"))
+                .contains("lacks " + files.replaceFirst(" .*", ""));
+        assertThat(run(listing("lost"))).isEqualTo(before);
+    }
+
+    @Test
+    void nodesSettingsKeepTheirEdits() {
+        assertThat(
+                        run(
+                                "cp -a site tuned; echo positionsMax=9 >>tuned/n1/n1.conf; bin/site tuned --nodes 10.0.0.2; cat tuned/n1/n1.conf"))
+                .contains("Updated the site", "positionsMax=9", "members=n1=10.0.0.1:7912,n2=");
+    }
+
+    @Test
+    void removedPersonsSecretsNeverReturn() {
+        run("cp -a site staff; bin/site staff --accounts bob");
+        String[] secrets = run("cat staff/operator-bob/*.secret").split("\n", -1);
+
+        assertThat(run("sed -i /bob/d staff/authority/people; bin/site staff")).contains("monitor is STILL VALID");
+        assertThat(run("! bin/site staff --rotate monitor")).contains("unfinished");
+        assertThat(run("bin/site staff --revoke --accounts bob; cat staff/n1/accounts.conf"))
+                .contains("bob.secretKey")
+                .doesNotContain(secrets);
+    }
+
+    @Test
+    void userOfAStoppedBrokerIsNotGuessed() {
+        String before = run(listing("mq"));
+
+        assertThat(run("! site/brokers/install mq mq/conf/broker.conf")).contains("--user");
+        assertThat(run(listing("mq"))).isEqualTo(before);
+    }
+
+    @Test
+    void settingsNameRocketMqByItsLinkInAnyScript() throws IOException {
+        run("link=$'\\xe6\\xb6\\x88 mq'; ln -s mq \"$link\"; " + INSTALL.replace(" mq ", " \"$link\" ")
+                + "; rm \"$link\"");
+
+        assertThat(settings().getProperty("tidemarkSecretKeyFile")).endsWith("/\u6d88 mq/conf/tidemark/secret");
+    }
+
+    @Test
+    void olderOrIncompleteDirectoryChangesNothing() {
+        run("cp -a site later; bin/site later --rotate broker; " + INSTALL.replace("site/", "later/"));
+        String before = run(listing("mq"));
+
+        assertThat(run("! " + INSTALL)).contains("from run 1 of bin/site, but this host has run 2");
+        assertThat(run("rm later/brokers/ca.crt; ! " + INSTALL.replace("site/", "later/") + " --mode full"))
+                .contains("ca.crt");
+        assertThat(run(listing("mq"))).isEqualTo(before);
+    }
+
+    private static String listing(String name) {
+        return "find " + name + " -type f -printf '%p %i %s %T@\\n' | sort";
     }
 
     private Properties settings() throws IOException {

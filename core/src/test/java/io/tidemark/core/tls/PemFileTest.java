@@ -104,8 +104,11 @@ class PemFileTest {
 
         assertThat(identity.expiry(end.minus(Duration.ofDays(15)))).isEmpty();
         assertThat(identity.expiry(end.minus(Duration.ofDays(13))))
-                .contains("the certificate of CN=node expires on " + end + ", renew it");
-        assertThat(identity.expiry(end)).contains("the certificate of CN=node expired on " + end + ", renew it");
+                .contains("the certificate of CN=node expires on " + end
+                        + ", renew it (in a site, with bin/site --renew)");
+        assertThat(identity.expiry(end))
+                .contains("the certificate of CN=node expired on " + end
+                        + ", renew it (in a site, with bin/site --renew)");
     }
 
     @ParameterizedTest

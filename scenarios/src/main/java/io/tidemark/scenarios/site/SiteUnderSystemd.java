@@ -47,6 +47,9 @@ public final class SiteUnderSystemd implements Scenario {
                 () -> requireText(hosts.node(1).run("! runuser -u nobody -- tidemark groups list"), "account"));
         report.check("a browser opens the page once it trusts the CA", () -> openPage(hosts, page));
         report.check("a new account and new certificates need no restart", () -> change(hosts, page));
+        report.check("a wrong or old directory, and a colleague's account, are refused", () -> mistake(hosts));
+        report.check("a removed person's secrets end", () -> removePerson(hosts, page));
+        report.check("an upgrade that would cost the majority is refused", () -> keepMajority(hosts));
         report.check("nodes return after kill -9 and after a reboot", () -> crash(hosts));
         report.check("a node of the previous release is upgraded", () -> upgrade(hosts, earlier));
         report.check("the timer's backups are limited, and show in the metrics", () -> backUp(hosts));
@@ -67,6 +70,8 @@ public final class SiteUnderSystemd implements Scenario {
         try (Browser browser = Browser.openVerifying(hosts.desk().home())) {
             browser.show(login);
             browser.awaitText("#overview-groups", "billing");
+            browser.show(login.resolve("#view=cluster"));
+            browser.awaitText("#certificates", "valid until 2");
         }
         requireText(
                 hosts.desk()
@@ -76,6 +81,7 @@ public final class SiteUnderSystemd implements Scenario {
 
     private static void change(Hosts hosts, Recipe page) {
         String process = hosts.node(1).run(PROCESS);
+        hosts.node(1).run("cp -a n1 old");
         hosts.desk().run(hosts.localize(page.next("--renew")));
         hosts.installAll("n1/install");
         hosts.desk().run("useradd -m alice; SUDO_USER=alice site/operator-alice/install");
@@ -86,6 +92,37 @@ public final class SiteUnderSystemd implements Scenario {
         hosts.node(1)
                 .await("openssl s_client -connect 127.0.0.1:%d </dev/null | openssl x509 | cmp - n1/n1.crt"
                         .formatted(hosts.port()));
+        requireEqual("the node's process", hosts.node(1).run(PROCESS), process);
+    }
+
+    private static void mistake(Hosts hosts) {
+        hosts.node(1).receive(hosts.written("n2"));
+        requireText(hosts.node(1).run("! n2/install"), "this host has the node n1");
+        requireText(hosts.node(1).run("! old/install"), "would take back");
+        hosts.node(1).run("cmp n1/n1.crt /etc/tidemark/tls/n1.crt; test ! -e /etc/tidemark/n2.conf");
+        requireText(hosts.desk().run("! SUDO_USER=alice site/operator/install"), "has the account alice");
+        requireText(hosts.desk().run("! site/operator-alice/install"), "--user");
+    }
+
+    private static void removePerson(Hosts hosts, Recipe page) {
+        String read = hosts.localize(
+                "curl -so /dev/null -w '%{http_code}' --cacert left/ca.crt -u monitor:$(<left/monitor.secret) https://10.0.0.3:7913/metrics");
+        hosts.desk().run("cp -a site/operator-alice left; sed -i /alice/d site/authority/people");
+        hosts.desk().run(hosts.localize(page.next("--rotate")));
+        hosts.installAll("n1/install");
+        hosts.desk().await("! runuser -u alice -- tidemark groups list");
+        requireEqual("the previous secret of monitor", hosts.desk().run(read), "200");
+        hosts.desk().run(hosts.localize(page.next("--revoke")));
+        hosts.installAll("n1/install");
+        hosts.desk().await(read + " | grep 401");
+    }
+
+    private static void keepMajority(Hosts hosts) {
+        String process = hosts.node(1).run(PROCESS);
+        hosts.node(3).run("systemctl stop tidemark@n3");
+        String refusal = hosts.node(1).tryRun("n1/install --upgrade").said();
+        hosts.node(3).run("n3/install --upgrade");
+        requireText(refusal, "only 1 of the 3 voters");
         requireEqual("the node's process", hosts.node(1).run(PROCESS), process);
     }
 
@@ -120,7 +157,9 @@ public final class SiteUnderSystemd implements Scenario {
     private static void backUp(Hosts hosts) {
         hosts.desk().run("""
         mkdir -p /var/backups/tidemark
-        touch /var/backups/tidemark/{notes.json,offsets-20200101T00{10..59}00Z.json}
+        site/operator/install
+        tidemark backup /var/backups/tidemark/notes.json
+        for minute in {10..59}; do cp /var/backups/tidemark/{notes,offsets-20200101T00${minute}00Z}.json; done
         site/operator/install --backups
         systemctl is-active tidemark-backup.timer
         """);
