@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
                     + "use 'tidemark restore' instead."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark cluster form --execute --server 10.0.0.1:10911")
+        footer = "  tidemark cluster form --execute --server 10.0.0.1:7911")
 final class ClusterFormCommand implements Callable<Integer> {
 
     private static final Duration PAUSE = Duration.ofMillis(300);

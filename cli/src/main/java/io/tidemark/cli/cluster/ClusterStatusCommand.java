@@ -37,7 +37,7 @@ import picocli.CommandLine.Mixin;
                     + "Exits with code 3 if there is no leader, and 1 if the nodes form several clusters."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark cluster status --server 10.0.0.1:10911")
+        footer = "  tidemark cluster status --server 10.0.0.1:7911")
 final class ClusterStatusCommand implements Callable<Integer> {
 
     private static final List<String> COLUMNS =

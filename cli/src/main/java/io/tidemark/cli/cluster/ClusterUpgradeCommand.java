@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
                     + "Every voter and learner must be running."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark cluster upgrade --execute --server 10.0.0.1:10911")
+        footer = "  tidemark cluster upgrade --execute --server 10.0.0.1:7911")
 final class ClusterUpgradeCommand implements Callable<Integer> {
 
     private static final List<String> COLUMNS = List.of("name", "memberAs", "formatLevel", "formatLevelMax");

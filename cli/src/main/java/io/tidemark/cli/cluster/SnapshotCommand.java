@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
                     + "leader that they report write one in turn."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark snapshot n2 --server 10.0.0.1:10911,10.0.0.2:10911")
+        footer = "  tidemark snapshot n2 --server 10.0.0.1:7911,10.0.0.2:7911")
 public final class SnapshotCommand implements Callable<Integer> {
 
     private static final List<String> COLUMNS = List.of("name", "client", "revision", "problem");

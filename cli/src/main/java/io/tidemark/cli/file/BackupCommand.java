@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
                     + "before it gets its final name. 'tidemark restore' bootstraps a new cluster from it."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark backup offsets-$(date +%%F).json --server 10.0.0.1:10911,10.0.0.2:10911")
+        footer = "  tidemark backup offsets-$(date +%%F).json --server 10.0.0.1:7911,10.0.0.2:7911")
 public final class BackupCommand implements Callable<Integer> {
 
     private static final List<String> PREFERRED_ROLES = List.of("LEARNER", "LEADER", "FOLLOWER");

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "transfer",
         description = "Transfers leadership to the given voter, or to any voter that responds.",
         footerHeading = "%nExample:%n",
-        footer = "  tidemark leader transfer n2 --execute --server 10.0.0.1:10911")
+        footer = "  tidemark leader transfer n2 --execute --server 10.0.0.1:7911")
 final class LeaderTransferCommand implements Callable<Integer> {
 
     private final Terminal terminal;

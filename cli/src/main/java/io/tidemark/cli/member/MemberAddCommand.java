@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
                     + "members setting. It then waits to be added. 'member promote' makes it a voter."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark member add n4=10.0.0.4:10912 --execute --server 10.0.0.1:10911")
+        footer = "  tidemark member add n4=10.0.0.4:7912 --execute --server 10.0.0.1:7911")
 final class MemberAddCommand implements Callable<Integer> {
 
     private final Terminal terminal;

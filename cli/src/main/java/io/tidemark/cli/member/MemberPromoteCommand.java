@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
             "Waits until the learner has caught up. If interrupted, run it again to resume."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark member promote n4 --execute --server 10.0.0.1:10911")
+        footer = "  tidemark member promote n4 --execute --server 10.0.0.1:7911")
 final class MemberPromoteCommand implements Callable<Integer> {
 
     private final Terminal terminal;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
                     + "voters would not form a quorum. If interrupted, run it again to resume."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark member remove n1 --execute --server 10.0.0.2:10911")
+        footer = "  tidemark member remove n1 --execute --server 10.0.0.2:7911")
 final class MemberRemoveCommand implements Callable<Integer> {
 
     private final Terminal terminal;

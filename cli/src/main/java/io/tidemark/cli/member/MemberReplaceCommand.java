@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
                     + "Reports when to start the node. If interrupted, run it again to resume."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark member replace n2 --execute --server 10.0.0.1:10911,10.0.0.3:10911")
+        footer = "  tidemark member replace n2 --execute --server 10.0.0.1:7911,10.0.0.3:7911")
 final class MemberReplaceCommand implements Callable<Integer> {
 
     private final Terminal terminal;

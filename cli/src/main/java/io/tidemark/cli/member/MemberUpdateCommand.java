@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
             "Start the node first, with its data and with the new address in its members setting. It keeps its data and its role. If interrupted, run it again to resume."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark member update n2=10.0.1.2:10912 --execute --server 10.0.0.1:10911")
+        footer = "  tidemark member update n2=10.0.1.2:7912 --execute --server 10.0.0.1:7911")
 final class MemberUpdateCommand implements Callable<Integer> {
 
     private final Terminal terminal;
