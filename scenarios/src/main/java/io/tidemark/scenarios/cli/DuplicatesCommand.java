@@ -49,6 +49,13 @@ final class DuplicatesCommand implements Callable<Integer> {
             description = "Number of kills per failure (default: ${DEFAULT-VALUE}).")
     private int kills;
 
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            defaultValue = "200",
+            description = "Messages per second. Lower it until all brokers keep up (default: ${DEFAULT-VALUE}).")
+    private int rate;
+
     @Option(names = "--no-tuned", description = "Leave out the broker that writes its offsets every 100 ms.")
     private boolean withoutTuned;
 
@@ -64,6 +71,9 @@ final class DuplicatesCommand implements Callable<Integer> {
         if (kills < 1) {
             throw usageError("--kills=" + kills + ", expected at least 1");
         }
+        if (rate < 1) {
+            throw usageError("--rate=" + rate + ", expected at least 1");
+        }
         List<Failure> failures = names.isEmpty()
                 ? List.of(Failure.values())
                 : names.stream().map(this::failure).toList();
@@ -73,7 +83,8 @@ final class DuplicatesCommand implements Callable<Integer> {
         DuplicatesTable table = new DuplicatesTable();
         boolean passed = true;
         for (Failure failure : failures) {
-            passed &= runner.run(new DuplicateCount(failure, kinds, table)).verdict() == Runner.Verdict.PASSED;
+            passed &=
+                    runner.run(new DuplicateCount(failure, kinds, rate, table)).verdict() == Runner.Verdict.PASSED;
         }
         if (!table.isEmpty()) {
             out.println();

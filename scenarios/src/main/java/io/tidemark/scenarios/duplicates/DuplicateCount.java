@@ -26,7 +26,8 @@ import java.util.Set;
  * <p>The kills are spread evenly over the cycle in which the offsets are saved. The kinds run one after the other,
  * because six brokers on two cores fall far below the producer's rate.
  */
-public record DuplicateCount(Failure failure, List<BrokerKind> kinds, DuplicatesTable table) implements Scenario {
+public record DuplicateCount(Failure failure, List<BrokerKind> kinds, int perSecond, DuplicatesTable table)
+        implements Scenario {
 
     private static final Duration RATE_PERIOD = Duration.ofSeconds(2);
     private static final Duration WARM_UP_MAX = Duration.ofSeconds(20);
@@ -36,7 +37,7 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
 
     /** Compares all kinds of broker. */
     public DuplicateCount(Failure failure, DuplicatesTable table) {
-        this(failure, BrokerKind.COMPARED, table);
+        this(failure, BrokerKind.COMPARED, Producer.MESSAGES_PER_SECOND, table);
     }
 
     @Override
@@ -64,8 +65,12 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
 
     private List<Kill> count(Side side, Deployment deployment) throws Exception {
         Traffic traffic = deployment.traffic();
+        traffic.producer().setRate(perSecond);
         int kills = side.stage().options().kills();
         List<Kill> duplicates = new ArrayList<>();
+        // The journal and the log span all kills.
+        int skippedBefore = 0;
+        int overrunBefore = 0;
         for (int kill = 0; kill < kills; kill++) {
             Broker master = deployment.repair();
             traffic.start();
@@ -84,12 +89,17 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
             Tally after = traffic.drain(successor);
             traffic.consumer().kill();
             int repeated = after.since(before).duplicates();
-            duplicates.add(new Kill(repeated, after.skipped(), rate));
+            int skipped = after.skipped() - skippedBefore;
+            skippedBefore += skipped;
+            duplicates.add(new Kill(repeated, skipped, rate));
             String result = "%s, kill %d at %d messages/s: %d messages consumed twice, %d skipped"
-                    .formatted(side.kind().title(), kill + 1, rate, repeated, after.skipped());
-            int overrun = failure == Failure.SURVIVING_PUSH ? consumedButLost(traffic, successor) : 0;
-            if (overrun > 0) {
-                result += "; the consumer had read %d messages that the new master lacks".formatted(overrun);
+                    .formatted(side.kind().title(), kill + 1, rate, repeated, skipped);
+            if (failure == Failure.SURVIVING_PUSH) {
+                int overrun = consumedButLost(traffic, successor) - overrunBefore;
+                overrunBefore += overrun;
+                side.stage()
+                        .report()
+                        .fault("the consumer had read " + overrun + " messages that the new master lacks", overrun > 0);
             }
             if (side.hasPlugin()) {
                 side.stage().report().require(result, after.skipped() == 0);
@@ -129,11 +139,11 @@ public record DuplicateCount(Failure failure, List<BrokerKind> kinds, Duplicates
     }
 
     /** Waits until the cold JVMs of broker and consumer keep up with the producer. On a slow machine, they never do. */
-    private static void warmUp(Traffic traffic) throws IOException, InterruptedException {
+    private void warmUp(Traffic traffic) throws IOException, InterruptedException {
         Instant deadline = Instant.now().plus(WARM_UP_MAX);
         do {
             Thread.sleep(RATE_PERIOD.toMillis());
-        } while (rate(traffic, Instant.now(), RATE_PERIOD) < 0.95 * Producer.MESSAGES_PER_SECOND
+        } while (rate(traffic, Instant.now(), RATE_PERIOD) < 0.95 * perSecond
                 && Instant.now().isBefore(deadline));
     }
 

@@ -74,8 +74,11 @@ public enum Failure {
         if (this == ALL_ACK) {
             members.forEach(member -> member.set("allAckInSyncStateSet", true));
         }
-        Fault kill = consumerSurvives() ? Fault.KILL_MASTER : Fault.KILL_BOTH;
-        Fault fault = this == PARTITION ? new Partition(side, (Replication.Controller) replication, members) : kill;
+        Fault fault = switch (this) {
+            case PARTITION -> new Partition(side, (Replication.Controller) replication, members);
+            case SURVIVING_PUSH -> new LostTail(side.stage());
+            default -> consumerSurvives() ? Fault.KILL_MASTER : Fault.KILL_BOTH;
+        };
         return new ReplicatedBrokers(side, replication, members, protocol, fault);
     }
 }

@@ -21,8 +21,11 @@ interface Fault {
         };
     }
 
+    /** Prepares the next fault of a pair. It may end the slave, which is then started again. */
+    default void prepare(Broker master, Broker slave) throws IOException {}
+
     /** Returns once the master has died or been deposed. */
-    void inject(Broker master, Traffic traffic) throws IOException;
+    void inject(Broker master, Traffic traffic) throws IOException, InterruptedException;
 
     /** Returns the approximate time for which the master still serves after the fault has begun. */
     default Duration delay() {

@@ -42,6 +42,7 @@ final class ReplicatedBrokers implements Deployment {
 
     @Override
     public Broker repair() throws IOException {
+        fault.prepare(master, slave());
         replicas.startKilledMembers();
         master = replicas.awaitMaster();
         replicas.awaitReplicated(master);

@@ -27,8 +27,6 @@ public final class Producer implements AutoCloseable {
 
     public static final int MESSAGES_PER_SECOND = 200;
 
-    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1) / MESSAGES_PER_SECOND;
-
     /** After a stall, the sender catches up on this much at most, so that no burst follows an outage. */
     private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -39,6 +37,7 @@ public final class Producer implements AutoCloseable {
     private final AtomicInteger failures = new AtomicInteger();
     private volatile String lastFailure = "none";
     private volatile long firstOpenId = Long.MAX_VALUE;
+    private volatile int perSecond = MESSAGES_PER_SECOND;
     private volatile boolean sending;
     private @Nullable Thread sender;
 
@@ -66,7 +65,12 @@ public final class Producer implements AutoCloseable {
         return workload;
     }
 
-    /** Starts to send {@link #MESSAGES_PER_SECOND} in the background. Failed sends are counted. */
+    /** Sets the messages per second of the background sends, in place of {@link #MESSAGES_PER_SECOND}. */
+    public void setRate(int perSecond) {
+        this.perSecond = perSecond;
+    }
+
+    /** Starts to send in the background. Failed sends are counted. */
     public void start() {
         sending = true;
         sender = new Thread(this::sendSteadily, "producer-of-" + topic);
@@ -159,7 +163,7 @@ public final class Producer implements AutoCloseable {
                 lastFailure = e.toString();
                 failures.incrementAndGet();
             }
-            due = Math.max(due + PERIOD_NANOS, System.nanoTime() - CATCH_UP_NANOS);
+            due = Math.max(due + TimeUnit.SECONDS.toNanos(1) / perSecond, System.nanoTime() - CATCH_UP_NANOS);
             LockSupport.parkNanos(due - System.nanoTime());
         }
     }
