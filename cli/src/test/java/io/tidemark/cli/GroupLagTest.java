@@ -23,10 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GroupLagTest {
 
     private static final long TIME = 1_767_225_600_000L;
-    private static final GroupLagSummary BILLING = new GroupLagSummary(
-            "billing", 1, 2, 1, TIME, TIME, GroupStatus.STALLED, 900L, 725_000L, 0, LagSeries.EMPTY);
+    private static final GroupLagSummary BILLING =
+            OlderLag.summary("billing", 1, 2, 1, TIME, TIME, GroupStatus.STALLED, 900L, 725_000L, 0, LagSeries.EMPTY);
     private static final GroupLagSummary AUDIT =
-            new GroupLagSummary("audit", 1, 1, 1, 0, 0, GroupStatus.IDLE, null, null, 1, LagSeries.EMPTY);
+            OlderLag.summary("audit", 1, 1, 1, 0, 0, GroupStatus.IDLE, null, null, 1, LagSeries.EMPTY);
 
     @AutoClose
     private final TableNode node =
@@ -34,7 +34,7 @@ class GroupLagTest {
 
     private void reportsLag() {
         List<GroupLagBody.Position> positions = List.of(
-                new GroupLagBody.Position("", "orders", 0, 1_000, false, TIME, GroupStatus.OK, 50L, 1_000L, 0L, 0L, 1L),
+                OlderLag.position("", "orders", 0, 1_000, false, TIME, GroupStatus.OK, 50L, 1_000L, 0L, 0L, 1L),
                 new GroupLagBody.Position(
                         "",
                         "orders",
@@ -60,10 +60,11 @@ class GroupLagTest {
                         69L,
                         null));
         node.serves(
-                RequestCode.DESCRIBE_GROUP_LAG, request -> new GroupLagBody(BILLING, positions, Map.of(), "").encode());
+                RequestCode.DESCRIBE_GROUP_LAG,
+                request -> new GroupLagBody(BILLING, positions, Map.of(), "", 0, List.of()).encode());
         node.serves(
                 RequestCode.LIST_GROUP_LAG,
-                request -> new GroupLagListBody(List.of(AUDIT, BILLING), Map.of(), "").encode());
+                request -> new GroupLagListBody(List.of(AUDIT, BILLING), Map.of(), "", 0).encode());
     }
 
     @Test
@@ -116,7 +117,7 @@ class GroupLagTest {
                 group("a", GroupStatus.STALLED, 25_000L, null, 0),
                 group("b", GroupStatus.OK, 25_000L, true, 0),
                 group("c", GroupStatus.OK, null, null, 40));
-        node.serves(RequestCode.LIST_GROUP_LAG, request -> new GroupLagListBody(groups, Map.of(), "").encode());
+        node.serves(RequestCode.LIST_GROUP_LAG, request -> new GroupLagListBody(groups, Map.of(), "", 0).encode());
 
         assertThat(node.run("groups list --status unknown").rows().stream().skip(1))
                 .containsExactly("a unknown (was STALLED) - - 1 1 - - 200", "b unknown - - 1 1 - - 200");
@@ -128,7 +129,7 @@ class GroupLagTest {
     @Test
     void describeExplainsDeadLettersAndQueuesWithoutAnOffset() {
         GroupLagBody.Position unread =
-                new GroupLagBody.Position("", "orders", 2, -1, false, 0, GroupStatus.OK, 0L, 20L, 20L, 1L, 1L);
+                OlderLag.position("", "orders", 2, -1, false, 0, GroupStatus.OK, 0L, 20L, 20L, 1L, 1L);
         GroupLagBody body = new GroupLagBody(
                 group("billing", GroupStatus.OK, null, null, 40), List.of(), Map.of(), "", 0, List.of(unread));
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());

@@ -29,7 +29,7 @@ class GroupSelectionTest {
         node.serves(
                 RequestCode.LIST_GROUP_LAG,
                 request -> new GroupLagListBody(
-                                GROUPS.stream().map(GroupSelectionTest::summary).toList(), Map.of(), "")
+                                GROUPS.stream().map(GroupSelectionTest::summary).toList(), Map.of(), "", 0)
                         .encode());
     }
 
@@ -142,7 +142,7 @@ class GroupSelectionTest {
     @ParameterizedTest
     @ValueSource(strings = {"--idle 20s", "--match b*"})
     void aGroupThatKeepsCommittingTheSameOffsetDirectlyIsRunning(String selection) {
-        GroupLagSummary direct = new GroupLagSummary(
+        GroupLagSummary direct = OlderLag.summary(
                 "billing",
                 1,
                 2,
@@ -155,7 +155,7 @@ class GroupSelectionTest {
                 2,
                 LagSeries.EMPTY);
         node.serves(
-                RequestCode.LIST_GROUP_LAG, request -> new GroupLagListBody(List.of(direct), Map.of(), "").encode());
+                RequestCode.LIST_GROUP_LAG, request -> new GroupLagListBody(List.of(direct), Map.of(), "", 0).encode());
         assertThat(node.run("groups delete --execute " + selection).err()).contains("Left out", "1 group (billing)");
         assertThat(node.size()).isEqualTo(8);
     }

@@ -29,9 +29,9 @@ class PastOffsetsTest {
 
     private void recorded(boolean complete) {
         List<Sample> samples = List.of(
-                new Sample("", "orders", 0, 10, 40, TIME),
-                new Sample("broker-b", "orders", 0, 20, 41, TIME + 1_000),
-                new Sample("", "removed", 0, -1, 42, TIME));
+                new Sample("", "orders", 0, 10, 40, TIME, ""),
+                new Sample("broker-b", "orders", 0, 20, 41, TIME + 1_000, ""),
+                new Sample("", "removed", 0, -1, 42, TIME, ""));
         node.serves(RequestCode.READ_AS_OF, request -> new SamplesBody(samples, TIME, complete, "").encode());
     }
 

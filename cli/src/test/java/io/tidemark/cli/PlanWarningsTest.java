@@ -6,7 +6,6 @@ import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.lag.GroupLagBody;
-import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
@@ -39,11 +38,12 @@ class PlanWarningsTest {
                                 List.of(new BrokerCheck(Verdicts.notCovered("broker-b", false), List.of())))
                         .encode());
         GroupLagBody lag = new GroupLagBody(
-                new GroupLagSummary("billing", 1, 1, 1, 0, 0, GroupStatus.OK, 30L, 0L, 0, LagSeries.EMPTY),
-                List.of(new GroupLagBody.Position(
-                        "", "orders", 0, 70, false, 0, GroupStatus.OK, 0L, 100L, 30L, 0L, 0L)),
+                OlderLag.summary("billing", 1, 1, 1, 0, 0, GroupStatus.OK, 30L, 0L, 0, LagSeries.EMPTY),
+                List.of(OlderLag.position("", "orders", 0, 70, false, 0, GroupStatus.OK, 0L, 100L, 30L, 0L, 0L)),
                 Map.of(),
-                "");
+                "",
+                0,
+                List.of());
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> lag.encode());
     }
 

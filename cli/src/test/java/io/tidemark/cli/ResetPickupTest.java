@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** What a reset learns from an attached broker's reports: its consumers, and the queues without a position. */
 class ResetPickupTest {
 
-    private static final GroupLagSummary BILLING = new GroupLagSummary(
+    private static final GroupLagSummary BILLING = OlderLag.summary(
             "billing", 1, 2, 1, 100_000, 100_000, GroupStatus.STALLED, 900L, 725_000L, 0, LagSeries.EMPTY);
 
     @AutoClose

@@ -16,7 +16,7 @@ public final class ScriptedLog implements StoppedLog {
             throw new IOException("there is no Raft log in " + directory + logPath);
         }
         for (LoggedEntry entry : List.of(
-                new LoggedEntry(1L, 1L, "configuration", null, null, 0, ""),
+                new LoggedEntry(1L, 1L, "configuration", null, null, 0, "", null),
                 directory.equals("good")
                         ? new LoggedEntry(
                                 2L,
@@ -28,7 +28,7 @@ public final class ScriptedLog implements StoppedLog {
                                 "",
                                 new Author(ChangeKind.SET, "ops", "127.0.0.1", "why", 7, 0))
                         : LoggedEntry.problem(2L, "fails its checksum"),
-                new LoggedEntry(3L, 2L, "no-op", null, null, 0, ""))) {
+                new LoggedEntry(3L, 2L, "no-op", null, null, 0, "", null))) {
             Long index = entry.index();
             if (index != null && index >= from && index <= to && !visitor.entry(entry)) {
                 return;

@@ -120,9 +120,9 @@ class HistoryTest {
 
     @Test
     void samplesAreReadPastAnEmptyPageAndMayRecordARemoval() throws Exception {
-        samples("a", new SamplesBody.Sample("", "orders", 0, -1, 9, 120_000));
+        samples("a", new SamplesBody.Sample("", "orders", 0, -1, 9, 120_000, ""));
         samples("b");
-        samples("", new SamplesBody.Sample("", "orders", 0, 5, 8, 0));
+        samples("", new SamplesBody.Sample("", "orders", 0, 5, 8, 0, ""));
 
         assertThat(client.history().samples(BILLING).items())
                 .containsExactly(
@@ -195,6 +195,7 @@ class HistoryTest {
                 0,
                 2,
                 List.of(new EventsBody.Change("", "orders", "billing", queueId, -1, 5)),
+                "",
                 "");
     }
 }

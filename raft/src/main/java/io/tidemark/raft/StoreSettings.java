@@ -67,54 +67,6 @@ public record StoreSettings(
         members = List.copyOf(members);
     }
 
-    /** Creates settings with the default history settings and listen address. */
-    public StoreSettings(
-            String nodeId,
-            List<MemberAddress> members,
-            Path rootDir,
-            Path logPath,
-            boolean form,
-            String clientAddress,
-            Duration snapshotInterval,
-            int electionTimeoutMillis,
-            int electionJitterMillis,
-            int requestParkMillis,
-            int proposalWindowEntries,
-            int batchCommitsMax,
-            int queuedCommitsMax,
-            long queuedBytesMax,
-            long positionsMax,
-            long logFreeBytesMin,
-            long snapshotReserveBytes,
-            long logBytesMax,
-            boolean sync,
-            Optional<TlsFiles> tls) {
-        this(
-                nodeId,
-                members,
-                rootDir,
-                logPath,
-                form,
-                clientAddress,
-                snapshotInterval,
-                electionTimeoutMillis,
-                electionJitterMillis,
-                requestParkMillis,
-                proposalWindowEntries,
-                batchCommitsMax,
-                queuedCommitsMax,
-                queuedBytesMax,
-                positionsMax,
-                logFreeBytesMin,
-                snapshotReserveBytes,
-                logBytesMax,
-                sync,
-                tls,
-                HistorySettings.DEFAULT,
-                false,
-                memberAddress(nodeId, members));
-    }
-
     /** Returns the address that {@code members} lists for this node. */
     public static BindAddress memberAddress(String nodeId, List<MemberAddress> members) {
         return members.stream()

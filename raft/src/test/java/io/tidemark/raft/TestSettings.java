@@ -1,6 +1,7 @@
 package io.tidemark.raft;
 
 import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.raft.history.HistorySettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +34,9 @@ public final class TestSettings {
                 1 << 20,
                 1 << 30,
                 true,
-                Optional.empty());
+                Optional.empty(),
+                HistorySettings.DEFAULT,
+                false,
+                StoreSettings.memberAddress(nodeId, members));
     }
 }

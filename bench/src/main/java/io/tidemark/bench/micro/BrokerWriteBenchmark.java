@@ -137,6 +137,6 @@ public class BrokerWriteBenchmark {
         return new WriteBrokerOffsets(
                 timeMillis,
                 new BrokerWrite(
-                        claim.token(), sequence, claim.token(), sequence, timeMillis, 0, rows.build(), LINEAGE));
+                        claim.token(), sequence, claim.token(), sequence, timeMillis, 0, rows.build(), LINEAGE, false));
     }
 }

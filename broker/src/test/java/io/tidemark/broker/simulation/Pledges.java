@@ -125,7 +125,12 @@ final class Pledges {
                         "",
                         forecast,
                         host.name,
-                        peers),
+                        peers,
+                        null,
+                        Map.of(),
+                        Map.of(),
+                        null,
+                        List.of()),
                 0));
     }
 

@@ -122,7 +122,7 @@ class ClusterGuardTest {
         byte[] status = new NodeStatusBody(
                         "n" + nodes.indexOf(node), "LEADER", "", 1, 1, "", cluster, "", "n0", "", 0, members, List.of())
                 .encode();
-        ClaimResponseHeader claim = new ClaimResponseHeader(1, 1, 0, claimOwner, 1, false, 0, 0, 0, 0, 0, 0);
+        ClaimResponseHeader claim = new ClaimResponseHeader(1, 1, 0, claimOwner, 1, false, 0, 0, 0, 0, 0, 0, "", false);
         node.script = request -> {
             if (request.code() == RequestCode.NOTE_BROKER) {
                 noted.add(cluster);

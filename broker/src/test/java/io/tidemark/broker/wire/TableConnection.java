@@ -115,7 +115,8 @@ public abstract class TableConnection implements Tidemark {
                         write.mark == 0 ? BrokerWrite.NO_MARK : write.mark,
                         write.skipped,
                         encode(admitted),
-                        keepsLineages() ? write.lineage : ""),
+                        keepsLineages() ? write.lineage : "",
+                        false),
                 byAdmin ? encode(write.previous) : null));
     }
 

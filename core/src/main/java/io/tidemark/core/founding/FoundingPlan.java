@@ -38,36 +38,6 @@ public record FoundingPlan(
         otherVoters = List.copyOf(otherVoters);
     }
 
-    /** Creates a plan whose {@link #address} is "". */
-    public FoundingPlan(
-            String node,
-            String directory,
-            String clusterId,
-            long index,
-            long term,
-            long timeMillis,
-            long positions,
-            String tableHash,
-            List<String> otherVoters,
-            Standing standing,
-            String objection,
-            boolean finished) {
-        this(
-                node,
-                directory,
-                clusterId,
-                index,
-                term,
-                timeMillis,
-                positions,
-                tableHash,
-                otherVoters,
-                standing,
-                objection,
-                finished,
-                "");
-    }
-
     /** The state of a node's directory before a bootstrap. */
     public enum Standing {
         /** The directory has no cluster data. */

@@ -26,20 +26,8 @@ public record LoggedEntry(
         String problem,
         @Nullable Author author) {
 
-    /** Creates an entry without an author. */
-    public LoggedEntry(
-            @Nullable Long index,
-            @Nullable Long term,
-            @Nullable String type,
-            @Nullable Long timeMillis,
-            @Nullable Integer positions,
-            @Nullable Integer bytes,
-            String problem) {
-        this(index, term, type, timeMillis, positions, bytes, problem, null);
-    }
-
     /** Creates a record of a problem at an index, or with the whole log if the index is null. */
     public static LoggedEntry problem(@Nullable Long index, String problem) {
-        return new LoggedEntry(index, null, null, null, null, null, problem);
+        return new LoggedEntry(index, null, null, null, null, null, problem, null);
     }
 }

@@ -41,23 +41,10 @@ public record BrokerWrite(
         }
     }
 
-    /** Creates a write of a broker that is not observing. */
-    public BrokerWrite(
-            long token,
-            long sequence,
-            long seen,
-            long logPosition,
-            long mark,
-            long skipped,
-            BrokerRows rows,
-            String lineage) {
-        this(token, sequence, seen, logPosition, mark, skipped, rows, lineage, false);
-    }
-
     /** Creates a write of format level 3, which has no lineage and is not observing. */
     public BrokerWrite(
             long token, long sequence, long seen, long logPosition, long mark, long skipped, BrokerRows rows) {
-        this(token, sequence, seen, logPosition, mark, skipped, rows, "");
+        this(token, sequence, seen, logPosition, mark, skipped, rows, "", false);
     }
 
     public boolean hasMark() {

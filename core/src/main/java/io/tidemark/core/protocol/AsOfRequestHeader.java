@@ -21,11 +21,6 @@ public record AsOfRequestHeader(String consumerGroup, long timeMillis, long revi
         }
     }
 
-    /** Creates a header for all topics. */
-    public AsOfRequestHeader(String consumerGroup, long timeMillis, long revision, String after) {
-        this(consumerGroup, timeMillis, revision, after, "");
-    }
-
     /**
      * Parses the fields.
      *

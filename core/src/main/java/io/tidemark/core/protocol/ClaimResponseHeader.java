@@ -35,40 +35,9 @@ public record ClaimResponseHeader(
         String lineage,
         boolean observing) {
 
-    /** Creates a header that has no lineage and is not observing. */
-    public ClaimResponseHeader(
-            long revision,
-            long token,
-            long epoch,
-            String owner,
-            long session,
-            boolean acting,
-            long sequence,
-            long idleMillis,
-            long mark,
-            long markEpoch,
-            long logPosition,
-            long skipped) {
-        this(
-                revision,
-                token,
-                epoch,
-                owner,
-                session,
-                acting,
-                sequence,
-                idleMillis,
-                mark,
-                markEpoch,
-                logPosition,
-                skipped,
-                "",
-                false);
-    }
-
     /** Creates the header for a broker without a claim. */
     public static ClaimResponseHeader unclaimed(long revision) {
-        return new ClaimResponseHeader(revision, 0, 0, "", 0, false, 0, 0, 0, 0, 0, 0);
+        return new ClaimResponseHeader(revision, 0, 0, "", 0, false, 0, 0, 0, 0, 0, 0, "", false);
     }
 
     /**

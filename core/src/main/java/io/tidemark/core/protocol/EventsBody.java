@@ -57,35 +57,7 @@ public record EventsBody(List<Event> events, long knownSinceMillis, boolean comp
             group = Objects.requireNonNullElse(group, "");
         }
 
-        /** Creates an event without a group. */
-        public Event(
-                long revision,
-                long timeMillis,
-                String kind,
-                String account,
-                String address,
-                String reason,
-                long operation,
-                long undoes,
-                long positions,
-                List<Change> changes,
-                String subject) {
-            this(
-                    revision,
-                    timeMillis,
-                    kind,
-                    account,
-                    address,
-                    reason,
-                    operation,
-                    undoes,
-                    positions,
-                    changes,
-                    subject,
-                    "");
-        }
-
-        /** Creates an event without a subject. */
+        /** Creates an event without a subject or group. */
         public Event(
                 long revision,
                 long timeMillis,
@@ -97,7 +69,7 @@ public record EventsBody(List<Event> events, long knownSinceMillis, boolean comp
                 long undoes,
                 long positions,
                 List<Change> changes) {
-            this(revision, timeMillis, kind, account, address, reason, operation, undoes, positions, changes, "");
+            this(revision, timeMillis, kind, account, address, reason, operation, undoes, positions, changes, "", "");
         }
     }
 

@@ -36,31 +36,6 @@ public record HistoryRequestHeader(
     /** The value of {@link FieldName#STATUS} that asks for deletions. */
     private static final String DELETED = "deleted";
 
-    /** Creates a header for a group. */
-    public HistoryRequestHeader(
-            String consumerGroup,
-            String topic,
-            boolean samples,
-            long sinceMillis,
-            long untilMillis,
-            String after,
-            int max,
-            long stepMillis) {
-        this(consumerGroup, topic, samples, sinceMillis, untilMillis, after, max, stepMillis, "", "", "", false);
-    }
-
-    /** Creates a header for a group, without a step. */
-    public HistoryRequestHeader(
-            String consumerGroup,
-            String topic,
-            boolean samples,
-            long sinceMillis,
-            long untilMillis,
-            String after,
-            int max) {
-        this(consumerGroup, topic, samples, sinceMillis, untilMillis, after, max, 0);
-    }
-
     /**
      * Parses the fields.
      *

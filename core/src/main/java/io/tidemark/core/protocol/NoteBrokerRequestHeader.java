@@ -14,11 +14,6 @@ public record NoteBrokerRequestHeader(String brokerName, String kind, String tex
     private static final Pattern KIND = Pattern.compile("[a-z-]{1,32}");
     private static final int TEXT_LENGTH_MAX = 1_000;
 
-    /** Creates the header of a note that replaces the claim's notice. */
-    public NoteBrokerRequestHeader(String brokerName, String kind, String text) {
-        this(brokerName, kind, text, false);
-    }
-
     /**
      * Parses the fields.
      *

@@ -41,11 +41,6 @@ public record SamplesBody(List<Sample> samples, long knownSinceMillis, boolean c
             Objects.requireNonNull(topic, "topic");
             group = Objects.requireNonNullElse(group, "");
         }
-
-        /** Creates a sample of the group that the request named. */
-        public Sample(String broker, String topic, int queueId, long offset, long revision, long timeMillis) {
-            this(broker, topic, queueId, offset, revision, timeMillis, "");
-        }
     }
 
     public byte[] encode() {

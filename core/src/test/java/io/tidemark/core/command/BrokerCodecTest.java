@@ -61,7 +61,7 @@ class BrokerCodecTest {
     @Test
     void commandsOfLevel5HaveTheirDocumentedBytes() throws CommandFormatException {
         assertEncodedAs(
-                new WriteBrokerOffsets(TIME, new BrokerWrite(1, 2, 3, 4, 5, 6, ROWS, "a b")),
+                new WriteBrokerOffsets(TIME, new BrokerWrite(1, 2, 3, 4, 5, 6, ROWS, "a b", false)),
                 5,
                 "13",
                 "01 02 03 04 01 05 06 00 03612062" + ROWS_HEX);

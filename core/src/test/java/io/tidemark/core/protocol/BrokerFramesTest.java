@@ -58,7 +58,12 @@ class BrokerFramesTest {
                 "10.0.0.2:40000",
                 List.of(
                         new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
-                        new MemberReport.Peer("10.0.0.3:40001", false, 70)));
+                        new MemberReport.Peer("10.0.0.3:40001", false, 70)),
+                null,
+                Map.of(),
+                Map.of(),
+                null,
+                List.of());
 
         check(
                 "member-request",
@@ -83,7 +88,20 @@ class BrokerFramesTest {
         RemotingCommand request =
                 RemotingCommand.request(RequestCode.DESCRIBE_CLAIM, 1, ExtFields.of(FieldName.BROKER_NAME, BROKER));
         ClaimResponseHeader claim = new ClaimResponseHeader(
-                900, 700, 3, "10.0.0.1:10911", 4242, true, 17, 250, 1_700_000_000_000L, 2, 5_000_000_000L, 4);
+                900,
+                700,
+                3,
+                "10.0.0.1:10911",
+                4242,
+                true,
+                17,
+                250,
+                1_700_000_000_000L,
+                2,
+                5_000_000_000L,
+                4,
+                "",
+                false);
         ClaimResponseHeader none = ClaimResponseHeader.unclaimed(900);
 
         check("describe-request", request);

@@ -11,7 +11,7 @@ class HistoryProtocolTest {
     @Test
     void headersSurviveARoundTrip() {
         AuthorHeader author = new AuthorHeader("😀".repeat(256), 7, true, 9);
-        HistoryRequestHeader history = new HistoryRequestHeader("g", "t", true, 1, 2, "c", 3, 4);
+        HistoryRequestHeader history = new HistoryRequestHeader("g", "t", true, 1, 2, "c", 3, 4, "", "", "", false);
         AsOfRequestHeader asOf = new AsOfRequestHeader("g", AsOfRequestHeader.UNSET, 0, "c", "t");
         WatchGroupRequestHeader watch = new WatchGroupRequestHeader("g", WatchGroupRequestHeader.START, 5);
         FenceHeader fence = new FenceHeader("g", "q 0", 1, 2);

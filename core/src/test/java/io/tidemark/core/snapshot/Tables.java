@@ -113,7 +113,7 @@ final class Tables {
                         .row("TopicTest@CG_order", false)
                         .put(0, 7)
                         .build();
-                editor.write(new BrokerWrite(10, 4, 10, 4_096, 77, 2, rows, "\"eu\" 4096:9ae0\\"), time);
+                editor.write(new BrokerWrite(10, 4, 10, 4_096, 77, 2, rows, "\"eu\" 4096:9ae0\\", false), time);
             }
         });
         table.apply(12, 5, time, editor -> {

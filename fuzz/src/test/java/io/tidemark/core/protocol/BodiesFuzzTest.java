@@ -108,7 +108,12 @@ class BodiesFuzzTest {
                                 "10.0.0.2:40000",
                                 List.of(
                                         new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
-                                        new MemberReport.Peer("10.0.0.3:40001", false, 70)))
+                                        new MemberReport.Peer("10.0.0.3:40001", false, 70)),
+                                null,
+                                Map.of(),
+                                Map.of(),
+                                null,
+                                List.of())
                         .encode(),
                 new GroupListBody(List.of(new GroupListBody.Group("billing", 2, 16, 1, 1_000, 2_000))).encode(),
                 new NodeStatusBody(

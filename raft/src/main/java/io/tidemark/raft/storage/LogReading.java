@@ -115,7 +115,7 @@ final class LogReading {
         termBefore = Math.max(termBefore, term);
         if (entry.getType() != EntryType.ENTRY_TYPE_DATA) {
             String type = entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION ? "configuration" : "no-op";
-            return new LoggedEntry(index, term, type, null, null, 0, problem);
+            return new LoggedEntry(index, term, type, null, null, 0, problem, null);
         }
         byte[] data = data(entry);
         try {
@@ -133,7 +133,8 @@ final class LogReading {
                     null,
                     null,
                     data.length,
-                    problem.isEmpty() ? String.valueOf(e.getMessage()) : problem);
+                    problem.isEmpty() ? String.valueOf(e.getMessage()) : problem,
+                    null);
         }
     }
 

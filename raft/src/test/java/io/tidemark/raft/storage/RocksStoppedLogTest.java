@@ -55,11 +55,11 @@ class RocksStoppedLogTest {
 
         assertThat(read(fixture, 1, Long.MAX_VALUE))
                 .containsExactly(
-                        new LoggedEntry(1L, 1L, "configuration", null, null, 0, ""),
-                        new LoggedEntry(2L, 1L, "CommitOffsets", 1_700_000_000_002L, 2, bytesOf(2), ""),
-                        new LoggedEntry(3L, 1L, "CommitOffsets", 1_700_000_000_003L, 2, bytesOf(3), ""),
-                        new LoggedEntry(4L, 2L, "no-op", null, null, 0, ""),
-                        new LoggedEntry(5L, 2L, "CommitOffsets", 1_700_000_000_005L, 2, bytesOf(5), ""));
+                        new LoggedEntry(1L, 1L, "configuration", null, null, 0, "", null),
+                        new LoggedEntry(2L, 1L, "CommitOffsets", 1_700_000_000_002L, 2, bytesOf(2), "", null),
+                        new LoggedEntry(3L, 1L, "CommitOffsets", 1_700_000_000_003L, 2, bytesOf(3), "", null),
+                        new LoggedEntry(4L, 2L, "no-op", null, null, 0, "", null),
+                        new LoggedEntry(5L, 2L, "CommitOffsets", 1_700_000_000_005L, 2, bytesOf(5), "", null));
     }
 
     @Test

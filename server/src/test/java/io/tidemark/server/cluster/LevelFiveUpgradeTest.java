@@ -197,7 +197,7 @@ class LevelFiveUpgradeTest {
         return call(
                 node,
                 RequestCode.NOTE_BROKER,
-                new NoteBrokerRequestHeader(broker, kind, "mount " + broker).toFields(),
+                new NoteBrokerRequestHeader(broker, kind, "mount " + broker, false).toFields(),
                 new byte[0]);
     }
 

@@ -189,7 +189,10 @@ class MonitoredClusterTest {
                         Map.of(
                                 "orders@billing",
                                 List.of(new QueueDetails.Position(
-                                        0, 7, new QueueDetails.Client("billing-1", "10.0.0.9:4000"))))));
+                                        0, 7, new QueueDetails.Client("billing-1", "10.0.0.9:4000")))),
+                        Map.of(),
+                        Map.of(),
+                        Map.of()));
         ExtFields fields = new ReportQueuesRequestHeader("broker-b", token, System.currentTimeMillis()).toFields();
         call(node, RequestCode.REPORT_QUEUES, fields, report.encode());
     }
@@ -202,8 +205,38 @@ class MonitoredClusterTest {
         List<MemberReport.Peer> peers = List.of(new MemberReport.Peer("link", true, 60_000));
         long sequence = System.currentTimeMillis();
         for (MemberReport report : List.of(
-                new MemberReport("10.0.0.8:10911", 1, sequence, false, "full", "", "", master, "", peers),
-                new MemberReport("10.0.0.9:10911", 2, sequence, false, "full", "", "", slave, "link", List.of()))) {
+                new MemberReport(
+                        "10.0.0.8:10911",
+                        1,
+                        sequence,
+                        false,
+                        "full",
+                        "",
+                        "",
+                        master,
+                        "",
+                        peers,
+                        null,
+                        Map.of(),
+                        Map.of(),
+                        null,
+                        List.of()),
+                new MemberReport(
+                        "10.0.0.9:10911",
+                        2,
+                        sequence,
+                        false,
+                        "full",
+                        "",
+                        "",
+                        slave,
+                        "link",
+                        List.of(),
+                        null,
+                        Map.of(),
+                        Map.of(),
+                        null,
+                        List.of()))) {
             call(node, RequestCode.REPORT_MEMBER, ExtFields.of("bname", "broker-b"), report.encode());
         }
     }

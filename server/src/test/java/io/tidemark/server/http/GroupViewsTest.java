@@ -111,7 +111,30 @@ class GroupViewsTest extends PageInBrowser {
 
     private static GroupLagSummary group(String name, GroupStatus status, int unknownPositions) {
         LagSeries series = new LagSeries(NOW, 10_000, List.of(10L, LagSeries.UNKNOWN, 1_500L, 1_200L));
-        return new GroupLagSummary(name, 1, 4, 1, NOW, NOW, status, 1_200L, 45_000L, unknownPositions, series);
+        return new GroupLagSummary(
+                name,
+                1,
+                4,
+                1,
+                NOW,
+                NOW,
+                status,
+                1_200L,
+                45_000L,
+                unknownPositions,
+                series,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     private static Change change(int queueId, long before, long after) {

@@ -34,13 +34,16 @@ final class PageResponses {
 
     static ObjectNode group(String name, GroupStatus status) {
         LagSeries series = new LagSeries(NOW, 10_000, List.of(10L, 1_200L));
-        return JSON.valueToTree(new GroupLagSummary(name, 1, 4, 1, NOW, NOW, status, 1_200L, 45_000L, 0, series));
+        return JSON.valueToTree(new GroupLagSummary(
+                name, 1, 4, 1, NOW, NOW, status, 1_200L, 45_000L, 0, series, null, null, null, null, null, null, null,
+                null, null, null, null, null));
     }
 
     /** Returns a position in the topic orders, at offset 4,711. */
     static ObjectNode position(String broker, int queueId, GroupStatus status) {
-        return JSON.valueToTree(
-                new Position(broker, "orders", queueId, 4_711, false, NOW, status, 0L, 5_911L, 1_200L, 45_000L, 0L));
+        return JSON.valueToTree(new Position(
+                broker, "orders", queueId, 4_711, false, NOW, status, 0L, 5_911L, 1_200L, 45_000L, 0L, null, null, null,
+                null, null, null, null, null, null, null, null));
     }
 
     /** Returns the response of {@code /api/v1/lag}. */

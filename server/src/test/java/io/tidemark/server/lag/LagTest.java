@@ -110,7 +110,7 @@ class LagTest {
     }
 
     private static QueueDetails details(Map<String, Long> readable, Map<String, QueueDetails.Group> groups) {
-        return new QueueDetails(false, readable, groups, Map.of());
+        return new QueueDetails(false, readable, groups, Map.of(), Map.of(), Map.of(), Map.of());
     }
 
     private void stall() {

@@ -169,7 +169,10 @@ public final class BrokerSession {
     }
 
     public RemotingCommand note(String kind, String text) throws Exception {
-        return call(RequestCode.NOTE_BROKER, new NoteBrokerRequestHeader(broker, kind, text).toFields(), new byte[0]);
+        return call(
+                RequestCode.NOTE_BROKER,
+                new NoteBrokerRequestHeader(broker, kind, text, false).toFields(),
+                new byte[0]);
     }
 
     public RemotingCommand advance(long claimToken, long claimSequence, String... rows) throws Exception {

@@ -40,12 +40,6 @@ public record GroupLagBody(
         queuesWithoutOffset = List.copyOf(queuesWithoutOffset);
     }
 
-    /** Creates a body with only the members that older nodes send. */
-    public GroupLagBody(
-            GroupLagSummary summary, List<Position> positions, Map<GroupStatus, Long> statuses, String next) {
-        this(summary, positions, statuses, next, 0, List.of());
-    }
-
     /**
      * One position. What comes from its broker is null unless that has recently reported the queue.
      *
@@ -95,46 +89,6 @@ public record GroupLagBody(
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(topic, "topic");
             Objects.requireNonNull(status, "status");
-        }
-
-        /** Creates a position with only the members that older nodes send. */
-        public Position(
-                String broker,
-                String topic,
-                int queueId,
-                long offset,
-                boolean held,
-                long movedMillis,
-                GroupStatus status,
-                @Nullable Long queueStart,
-                @Nullable Long queueEnd,
-                @Nullable Long lag,
-                @Nullable Long lagMillis,
-                @Nullable Long reportAgeMillis) {
-            this(
-                    broker,
-                    topic,
-                    queueId,
-                    offset,
-                    held,
-                    movedMillis,
-                    status,
-                    queueStart,
-                    queueEnd,
-                    lag,
-                    lagMillis,
-                    reportAgeMillis,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null);
         }
     }
 

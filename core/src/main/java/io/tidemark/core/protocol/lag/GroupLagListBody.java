@@ -25,11 +25,6 @@ public record GroupLagListBody(
         Objects.requireNonNull(next, "next");
     }
 
-    /** Creates a body with only the members that older nodes send. */
-    public GroupLagListBody(List<GroupLagSummary> groups, Map<GroupStatus, Long> statuses, String next) {
-        this(groups, statuses, next, 0);
-    }
-
     public byte[] encode() {
         return JsonBody.encode(this);
     }

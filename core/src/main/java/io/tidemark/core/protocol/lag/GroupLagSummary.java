@@ -60,43 +60,4 @@ public record GroupLagSummary(
         Objects.requireNonNull(status, "status");
         Objects.requireNonNull(series, "series");
     }
-
-    /** Creates a summary with only the members that older nodes send. */
-    public GroupLagSummary(
-            String group,
-            int topics,
-            long positions,
-            int brokers,
-            long movedMillis,
-            long committedMillis,
-            GroupStatus status,
-            @Nullable Long lag,
-            @Nullable Long lagMillis,
-            long unknownPositions,
-            LagSeries series) {
-        this(
-                group,
-                topics,
-                positions,
-                brokers,
-                movedMillis,
-                committedMillis,
-                status,
-                lag,
-                lagMillis,
-                unknownPositions,
-                series,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null);
-    }
 }

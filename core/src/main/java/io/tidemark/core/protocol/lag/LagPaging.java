@@ -36,11 +36,6 @@ public record LagPaging(@Nullable GroupStatus status, LagOrder sort, String afte
         this(status, sort, after, max, false);
     }
 
-    /** Returns the paging for the page that follows a cursor. */
-    public LagPaging withAfter(String cursor) {
-        return new LagPaging(status, sort, cursor, max, unknown);
-    }
-
     static LagPaging from(ExtFields fields) {
         int max = fields.get(FieldName.MAX) == null ? MAX_DEFAULT : fields.requireInt(FieldName.MAX);
         if (max < 1 || max > MAX_MOST) {

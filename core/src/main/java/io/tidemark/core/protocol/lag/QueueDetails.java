@@ -35,25 +35,6 @@ public record QueueDetails(
     private static final int TEXT_LENGTH_MAX = 255;
     private static final int FILTERS_MAX = 16;
 
-    /** Creates details without causes. */
-    public QueueDetails(
-            boolean truncated,
-            Map<String, Long> readable,
-            Map<String, Group> groups,
-            Map<String, List<Position>> rows) {
-        this(truncated, readable, groups, rows, Map.of());
-    }
-
-    /** Creates details without reads and filters. */
-    public QueueDetails(
-            boolean truncated,
-            Map<String, Long> readable,
-            Map<String, Group> groups,
-            Map<String, List<Position>> rows,
-            Map<String, List<Cause>> causes) {
-        this(truncated, readable, groups, rows, causes, Map.of(), Map.of());
-    }
-
     /**
      * A queue whose consumer has pulled messages after the position's offset.
      *
@@ -212,7 +193,7 @@ public record QueueDetails(
                 : reader.byName(
                         reader.count("causes"), at -> at.byQueueId(queueId -> new Cause(queueId, at.number("cause"))));
         if (reader.in().position() >= end) {
-            return new QueueDetails(truncated, readable, groups, rows, causes);
+            return new QueueDetails(truncated, readable, groups, rows, causes, Map.of(), Map.of());
         }
         Map<String, List<Read>> reads = reader.byName(
                 reader.count("reads"),

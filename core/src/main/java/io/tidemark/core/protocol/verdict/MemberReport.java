@@ -65,36 +65,6 @@ public record MemberReport(
         settings = List.copyOf(settings);
     }
 
-    /** Creates a report as the 0.4.0 jar sends it. */
-    public MemberReport(
-            String address,
-            long session,
-            long sequence,
-            boolean stopping,
-            String mode,
-            String pluginVersion,
-            String rocketMqVersion,
-            Forecast forecast,
-            String link,
-            List<Peer> peers) {
-        this(
-                address,
-                session,
-                sequence,
-                stopping,
-                mode,
-                pluginVersion,
-                rocketMqVersion,
-                forecast,
-                link,
-                peers,
-                null,
-                Map.of(),
-                Map.of(),
-                null,
-                List.of());
-    }
-
     /**
      * The result of the member's dry run of its own promotion or restart. An unknown number is -1.
      *

@@ -32,7 +32,10 @@ class QueueReportBodyTest {
             false,
             Map.of("t", 2L),
             Map.of("g", new QueueDetails.Group(3, 9, 2)),
-            Map.of("t@g", List.of(new QueueDetails.Position(0, 7, new QueueDetails.Client("c", "a")))));
+            Map.of("t@g", List.of(new QueueDetails.Position(0, 7, new QueueDetails.Client("c", "a")))),
+            Map.of(),
+            Map.of(),
+            Map.of());
 
     private static byte[] bytes(String hex) {
         return HexFormat.of().parseHex(hex.replace(" ", ""));
@@ -116,7 +119,10 @@ class QueueReportBodyTest {
         byte[] encoded = bytes("0100 01 0e 4000 00000000 01 03744067 01 02 05 00 00");
         Map<String, List<QueueDetails.Cause>> causes = Map.of("t@g", List.of(new QueueDetails.Cause(2, 5)));
         QueueReportBody report = new QueueReportBody(
-                false, Map.of(), Map.of(), new QueueDetails(false, Map.of(), Map.of(), Map.of(), causes));
+                false,
+                Map.of(),
+                Map.of(),
+                new QueueDetails(false, Map.of(), Map.of(), Map.of(), causes, Map.of(), Map.of()));
 
         assertThat(report.encode()).isEqualTo(encoded);
         assertThat(QueueReportBody.decode(encoded)).isEqualTo(report);

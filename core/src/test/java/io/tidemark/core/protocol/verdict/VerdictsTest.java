@@ -11,6 +11,7 @@ import io.tidemark.core.protocol.verdict.Verdicts.Claim;
 import io.tidemark.core.protocol.verdict.Verdicts.Heard;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,12 @@ class VerdictsTest {
                         "5",
                         forecast,
                         link,
-                        List.of(peers)),
+                        List.of(peers),
+                        null,
+                        Map.of(),
+                        Map.of(),
+                        null,
+                        List.of()),
                 0);
     }
 
@@ -109,7 +115,21 @@ class VerdictsTest {
     void aSlaveThatIsStillShuttingDownIsNotBlamedOnItsSettings() {
         Heard goodbye = new Heard(
                 new MemberReport(
-                        "s:1", 1, 2, true, "full", "1", "5", SLAVE.report().forecast(), "s:40", List.of()),
+                        "s:1",
+                        1,
+                        2,
+                        true,
+                        "full",
+                        "1",
+                        "5",
+                        SLAVE.report().forecast(),
+                        "s:40",
+                        List.of(),
+                        null,
+                        Map.of(),
+                        Map.of(),
+                        null,
+                        List.of()),
                 30_000);
         expect("UNKNOWN stopped", master(connected("s:40")), goodbye);
         expect("UNKNOWN silent-slave", master(new Peer("s:40", true, 9_000)), goodbye);

@@ -72,7 +72,7 @@ class BrokerRequestsTest {
 
         assertThat(read)
                 .isEqualTo(new ClaimResponseHeader(
-                        4, 3, 7, "10.0.0.2:10911", 99, true, 11, read.idleMillis(), 1_234, 7, 5_000, 6));
+                        4, 3, 7, "10.0.0.2:10911", 99, true, 11, read.idleMillis(), 1_234, 7, 5_000, 6, "", false));
     }
 
     @Test

@@ -127,9 +127,9 @@ class HistoryRequestsTest extends AccountFixture {
         succeeded(as("reader").call(RequestCode.READ_AS_OF, "consumerGroup=billing topic=orders revision=6 after=c1"));
 
         assertThat(SamplesBody.decode(samples.body()).samples())
-                .containsExactly(new SamplesBody.Sample("b", "orders", 3, 8, 7, 1_000));
+                .containsExactly(new SamplesBody.Sample("b", "orders", 3, 8, 7, 1_000, ""));
         assertThat(SamplesBody.decode(past.body()).samples())
-                .containsExactly(new SamplesBody.Sample("b", "orders", 3, 8, 6, 900));
+                .containsExactly(new SamplesBody.Sample("b", "orders", 3, 8, 6, 900, ""));
         assertThat(history.reads)
                 .containsExactly(
                         List.of(HistoryRange.of("billing"), 60_000L, "", 1_000),

@@ -138,7 +138,10 @@ class LagRequestsTest {
                 false,
                 Map.of(),
                 Map.of("gone", new QueueDetails.Group(2, 0, 0), "current", new QueueDetails.Group(1, 30, 6)),
-                Map.of("orders@gone", List.of(new QueueDetails.Position(0, 7, client))));
+                Map.of("orders@gone", List.of(new QueueDetails.Position(0, 7, client))),
+                Map.of(),
+                Map.of(),
+                Map.of());
         succeeded(broker.call(
                 RequestCode.REPORT_QUEUES,
                 new ReportQueuesRequestHeader(REPORTING, broker.currentClaim().token(), 2).toFields(),
@@ -163,8 +166,8 @@ class LagRequestsTest {
     @Test
     void groupWithDeadLettersIsCountedApartFromHealthyOnesOnRequest() throws Exception {
         QueueDetails.Group failing = new QueueDetails.Group(1, 30, 6);
-        QueueDetails details =
-                new QueueDetails(false, Map.of(), Map.of("current", failing, "stuck", failing), Map.of());
+        QueueDetails details = new QueueDetails(
+                false, Map.of(), Map.of("current", failing, "stuck", failing), Map.of(), Map.of(), Map.of(), Map.of());
         succeeded(broker.call(
                 RequestCode.REPORT_QUEUES,
                 new ReportQueuesRequestHeader(REPORTING, broker.currentClaim().token(), 2).toFields(),
@@ -280,7 +283,9 @@ class LagRequestsTest {
                 Map.of("orders", readable),
                 Map.of(),
                 Map.of(),
-                Map.of("orders@" + group, causes, "not a row", causes));
+                Map.of("orders@" + group, causes, "not a row", causes),
+                Map.of(),
+                Map.of());
         Map<String, LaggingRow> rows = Map.of("orders@" + group, new LaggingRow(activeMillis, List.of(backlog)));
         succeeded(broker.call(
                 RequestCode.REPORT_QUEUES,
