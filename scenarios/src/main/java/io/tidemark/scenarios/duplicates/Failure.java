@@ -76,7 +76,7 @@ public enum Failure {
         }
         Fault fault = switch (this) {
             case PARTITION -> new Partition(side, (Replication.Controller) replication, members);
-            case SURVIVING_PUSH -> new LostTail(side.stage());
+            case SURVIVING_PUSH -> new LaggingSlave(side.stage());
             default -> consumerSurvives() ? Fault.KILL_MASTER : Fault.KILL_BOTH;
         };
         return new ReplicatedBrokers(side, replication, members, protocol, fault);

@@ -10,12 +10,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Kills a master whose slave lacks the last half second of its log. The consumer keeps running. */
-final class LostTail implements Fault {
+final class LaggingSlave implements Fault {
 
     private final Stage stage;
     private @Nullable Link replication;
 
-    LostTail(Stage stage) {
+    LaggingSlave(Stage stage) {
         this.stage = stage;
     }
 
