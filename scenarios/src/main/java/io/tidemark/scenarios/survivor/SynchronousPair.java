@@ -4,8 +4,10 @@ import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.Remoting;
 import io.tidemark.scenarios.run.ReportedLosses;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.safety.ElectedPair;
@@ -13,8 +15,11 @@ import io.tidemark.scenarios.safety.RawGroup;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 /** A pair that is meant to replicate synchronously loses its slave's link, and then its master. The report must foretell stock's loss. */
 record SynchronousPair(String name, Distribution release, Map<String, Object> settings, String loss)
@@ -63,9 +68,8 @@ record SynchronousPair(String name, Distribution release, Map<String, Object> se
         ElectedPair pair = new ElectedPair(trial, controller);
         for (Broker member : List.of(pair.first(), pair.second())) {
             settings.forEach(member::set);
+            member.set("mappedFileSizeCommitLog", 8 << 10);
         }
-        // As on a broker with a long log, a group without an offset then starts at the end.
-        pair.second().set("accessMessageInMemoryMaxRatio", 0);
         pair.begin(Trial.EARLY);
         ReportedLosses.expect(trial.side(), loss);
         pair.slave()
@@ -75,6 +79,7 @@ record SynchronousPair(String name, Distribution release, Map<String, Object> se
                         () -> ReplicaSet.offsetSyncs(pair.slave()) > 0
                                 || pair.slave().log().stream()
                                         .anyMatch(line -> line.contains("SyncConsumerOffset Exception")));
+        expireFirstFile(trial.side(), pair.slave());
         pair.replication().cut();
         if (isAcknowledged(trial, pair.master())) {
             return "lost-tail";
@@ -87,6 +92,21 @@ record SynchronousPair(String name, Distribution release, Map<String, Object> se
         int skipped = trial.finish(pair.failOver()).tally().skipped();
         trial.report().note(trial.side().name() + " skips " + skipped);
         return skipped > 0 ? "uncopied-offsets" : "none";
+    }
+
+    /** Once a queue has lost its first message, as after a few days, a group without an offset starts at the end. */
+    private static void expireFirstFile(Side side, Broker broker) throws IOException {
+        Files.setLastModifiedTime(broker.store().resolve("commitlog/" + "0".repeat(20)), FileTime.fromMillis(0));
+        Remoting remoting = side.stage().remoting();
+        remoting.call(broker.address(), RequestCode.DELETE_EXPIRED_COMMITLOG, Map.of());
+        Map<String, ?> queue = Map.of("topic", side.topic(), "queueId", 0);
+        broker.process()
+                .await(
+                        "the first messages have expired",
+                        () -> !"0"
+                                .equals(remoting.call(broker.address(), RequestCode.GET_MIN_OFFSET, queue)
+                                        .getExtFields()
+                                        .get("offset")));
     }
 
     private String promote(Trial trial) throws Exception {
