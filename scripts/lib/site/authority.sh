@@ -55,9 +55,8 @@ certify() { # NAME EXTENSIONS OPTION-OF-X509...
 # The Raft port has a CA of its own, because its certificates make a peer a member.
 create_authority() { # PORT
     local ca
-    touch authority/{nodes,brokers,people,more-accounts.conf,generated}
+    touch authority/{nodes,brokers,people,more-accounts.conf,generated,runs}
     echo "$1" >authority/port
-    echo 0 >authority/serial
     generate authority/id rand -hex 8
     for ca in ca raft-ca; do
         certify "$ca" 'basicConstraints=critical,CA:TRUE\nkeyUsage=critical,keyCertSign' -signkey "authority/$ca.key" -days $ca_days
@@ -71,26 +70,26 @@ list_generated() {
     find authority -name '*.previous' | sed 's|.*/||'
 }
 
-# A site of 0.6.0 has neither that list nor a serial number.
+# A site of 0.6.0 has neither that list nor one of its runs.
 adopt_older_site() {
-    echo 0 >authority/serial
+    generate authority/runs rand -hex 4
     {
-        find authority -name '*.host' | sed 's|.*/||; s/host$/key/'
+        find authority -name '*.host' -o -name '*.secret' | sed 's|.*/||; s/host$/key/'
         find .. -maxdepth 1 -type d -name 'operator-*' | sed 's|^\.\./operator-||; s/$/.secret/'
     } >authority/generated
 }
 
 check_authority() {
     local file missing=''
-    [[ -e authority/generated || -e authority/serial ]] || adopt_older_site
+    [[ -e authority/generated || -e authority/runs ]] || adopt_older_site
     for file in generated people more-accounts.conf; do [[ -e authority/$file ]] || missing+=" $file"; done
     touch authority/{generated,people}
-    for file in id port serial nodes brokers {ca,raft-ca}.{key,crt} {broker,monitor}.secret $({ echo ops.secret && lines authority/generated; } | sort -u); do
+    for file in id port runs nodes brokers {ca,raft-ca}.{key,crt} {broker,monitor}.secret $({ echo ops.secret && lines authority/generated; } | sort -u); do
         [[ -s authority/$file ]] || is_given_up "$file" || missing+=" $file"
     done
     [[ -z $missing ]] ||
-        die "$site/authority lacks$missing. The hosts depend on that, so put it back from your copy. --rotate NAME replaces a secret that is lost for good. Nothing was written."
-    check_list authority/serial '(0|[1-9][0-9]{0,8})' 7
+        die "$site/authority lacks$missing. The hosts depend on that, so put it back from your copy. --rotate NAME replaces a secret that is lost for good, and more-accounts.conf may be empty. Nothing was written."
+    check_list authority/runs '[0-9a-f]{8}' 3fa85f64
     check_list authority/port '[1-9][0-9]{3,4}' 7911
     for file in authority/{ca,raft-ca,n[0-9]*,raft-n[0-9]*}.crt; do
         [[ ! -e $file || $(openssl x509 -in "$file" -noout -pubkey 2>&1) == "$(openssl pkey -in "${file%.crt}.key" -pubout 2>&1)" ]] ||

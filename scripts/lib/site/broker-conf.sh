@@ -22,6 +22,11 @@ setting() { # KEY
         sed -nE -e "$whole_entry" -e 's/\\\n\s*//g' -e "s/^(\\xef\\xbb\\xbf)?\\s*$1(\\s*[=:]|\\s)\\s*(.*\\S)\\s*\$/\\3/p" | tail -n 1
 }
 
+# Prints a setting of the plug-in, which may have quotes, a comment and any case.
+keyword() { # KEY
+    setting "$1" | sed -E 's/\s+#.*//' | tr -d "\"'" | tr '[:upper:]' '[:lower:]'
+}
+
 # Prints the file without some of the plug-in's settings. It goes by keys, because RocketMQ may reorder the file.
 without_settings() { # KEYS
     sed -E -e "$whole_entry" -e "/^$heading\\r?\$/d" -e "/^\\s*tidemark($1)(\\s|[=:])/d" "$conf"

@@ -55,6 +55,14 @@ choose_user() {
     fi
 }
 
+# Only root can try it, and a user of a container may have no name here.
+check_access() {
+    local name
+    if [[ -z $process && $EUID == 0 && -d $home/conf ]] && name=$(id -un "$user" 2>/dev/null); then
+        runuser -u "$name" -- test -x "$home/conf" || refuse "the user $name cannot enter $home/conf, which gets the secret. Correct the permissions, or --user."
+    fi
+}
+
 check_overrides() {
     local override
     if [[ -n $process ]] && ((!next_start)) && override=$(tr '\0' '\n' <"$process/cmdline" | grep -oE '^-Dtidemark\.(mode|servers|account|secretKey\w*|tlsTrust)'); then

@@ -10,7 +10,7 @@ begin_directory() { # DIRECTORY ROLE VARIABLE=VALUE...
     chmod 700 "$1/install"
     cp "$scripts/lib/java.sh" "$scripts/lib/site/host.sh" authority/ca.crt "$1"
     [[ $2 == operator ]] || cp "$scripts/lib/site/$2"-*.sh "$1"
-    for setting in "id=$(lines authority/id)" "serial=$serial" "version=$version" "servers=$servers" "${@:3}"; do
+    for setting in "id=$(lines authority/id)" "runs=$(lines authority/runs | paste -sd, -)" "version=$version" "servers=$servers" "${@:3}"; do
         printf '%s=%q\n' "${setting%%=*}" "${setting#*=}"
     done >"$1/site.env"
     [[ $2 == broker ]] || ln -f authority/package.tar "$1/package.tar"
@@ -70,6 +70,10 @@ write_operator() { # ACCOUNT
     begin_directory "$directory" operator "account=$1"
     cp authority/{"$1",monitor}.secret "$directory"
     row "$directory" 'any host (optional)' "sudo $directory/install"
+}
+
+print_checksums() {
+    find . -type f \( -name '*.crt' -o -name '*.key' -o -name '*.secret' -o -name '*.jar' -o -name accounts.conf \) -exec openssl dgst -sha256 -r {} +
 }
 
 row() { printf '  %-16s %-23s %s\n' "$@"; }

@@ -7,7 +7,7 @@ here=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/lib/java.sh
 source "$here/java.sh"
 # shellcheck disable=SC2034 # site.env sets these, and each script uses some
-declare id='' serial='' version='' servers='' node='' host='' page='' brokers='' account=''
+declare id='' runs='' version='' servers='' node='' host='' page='' brokers='' account=''
 # shellcheck source=/dev/null
 source "$here/site.env"
 
@@ -34,12 +34,17 @@ commit() {
     staged=()
 }
 
-# The record has a site's id and the serial number of its run. The scripts of 0.6.0 expect only the id, so they refuse too.
-check_serial() { # RECORD
-    local installed
-    read -r _ installed <"$1"
-    ((serial >= ${installed:-0})) ||
-        refuse "$here is from run $serial of bin/site, but this host has run $installed. It would take back later changes. Copy the current directory here."
+check_copy() {
+    (cd "$here" && sha256sum --check --quiet --strict checksums >&2) ||
+        refuse "$here is incomplete or damaged. Copy it again. If you have changed that file on purpose, delete its line in checksums."
+}
+
+# The record has the ids of a site and of one run of bin/site. The scripts of 0.6.0 expect only the first, so they refuse too.
+check_run() { # RECORD
+    local run
+    read -r _ run <"$1"
+    [[ $runs == *"$run"* ]] ||
+        refuse "$here is outdated, or from an older copy of the site. It would take back later changes. Copy the current directory here. If the current site is lost, add the line $run to the older one's authority/runs, and run bin/site."
 }
 
 need_systemd() {
@@ -48,13 +53,14 @@ need_systemd() {
 
 check_host() {
     ((EUID == 0)) || die "this needs root. Run: sudo $0"
+    check_copy
     # A service gets neither JAVA_HOME nor this shell's PATH.
     JAVA_HOME='' PATH=/usr/local/bin:/usr/bin:/bin java_home_with java >/dev/null ||
         refuse 'no Java 17 or newer was found. Install default-jre-headless on Debian, openjdk-17-jre-headless on Ubuntu, or java-21-openjdk-headless on Red Hat. Or link yours as /usr/local/bin/java.'
     if [[ -n $(find /etc/tidemark/ ! -type d 2>/dev/null) ]]; then
         grep -qswF "$id" /etc/tidemark/site ||
             refuse '/etc/tidemark belongs to another site, or was written by hand. Use another host, or first remove that installation.'
-        check_serial /etc/tidemark/site
+        check_run /etc/tidemark/site
     fi
     [[ -L /opt/tidemark || ! -e /opt/tidemark ]] || refuse '/opt/tidemark is not a link. Move it away.'
 }
@@ -76,7 +82,7 @@ stage_package() { # UPGRADE
 }
 
 stage_command() {
-    stage root 644 <(echo "$id $serial") /etc/tidemark/site
+    stage root 644 <(echo "$id ${runs##*,}") /etc/tidemark/site
     stage root 644 <(echo "$servers") /etc/tidemark/servers
     stage root 644 "$here/ca.crt" /etc/tidemark/tls/ca.crt
     stage root 755 "$package/bin/lib/site/tidemark" /usr/local/bin/tidemark

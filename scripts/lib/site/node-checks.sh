@@ -47,6 +47,11 @@ check_accounts() {
         refuse "$report"$'\n'"Correct the site's authority/more-accounts.conf, and write the site again."
 }
 
+check_staged_settings() {
+    systemctl is-active --quiet "$unit" || return 0
+    "$package/bin/server" --check "$conf.tidemark-new" >/dev/null || refuse "$node would not start again. Correct $conf, or $here/$node.conf."
+}
+
 # A single node has no majority to keep.
 check_majority() {
     local secret members voters ready anyway="To accept an outage, first run: systemctl stop $unit."

@@ -52,6 +52,7 @@ print_rotations() {
         monitor) echo "monitor has a new secret. Install the nodes first, then the backups' host, and then give it to Prometheus." ;;
         *) echo "$name has a new secret. Install the nodes first, and then that operator's directory." ;;
         esac
+        [[ -e authority/$name.previous ]] || echo "Installing the nodes LOCKS OUT all that use $name, until they have that secret."
     done
     for name in $(account_names); do
         [[ ! -e authority/$name.previous ]] ||

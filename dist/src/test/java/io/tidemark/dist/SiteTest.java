@@ -169,7 +169,7 @@ class SiteTest {
                 "n1.key",
                 "id",
                 "more-accounts.conf",
-                "ops.secret generated serial"
+                "ops.secret generated runs"
             })
     void laterRunNamesALostFileAndWritesNothing(String files) {
         String before = run("rm -rf lost; cp -al site lost; (cd lost/authority; rm " + files + "); " + listing("lost"));
@@ -220,10 +220,45 @@ class SiteTest {
         run("cp -a site later; bin/site later --rotate broker; " + INSTALL.replace("site/", "later/"));
         String before = run(listing("mq"));
 
-        assertThat(run("! " + INSTALL)).contains("from run 1 of bin/site, but this host has run 2");
+        assertThat(run("! " + INSTALL)).contains("is outdated");
+        assertThat(run("cp -a site fork; bin/site fork; bin/site fork; ! " + INSTALL.replace("site/", "fork/")))
+                .contains("older copy of the site");
         assertThat(run("rm later/brokers/ca.crt; ! " + INSTALL.replace("site/", "later/") + " --mode full"))
                 .contains("ca.crt");
         assertThat(run(listing("mq"))).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*.jar", "broker.secret", "ca.crt"})
+    void truncatedCopyIsNotInstalled(String file) {
+        run("mkdir -p cut; cp -a site/brokers cut; truncate -s 20 cut/brokers/" + file);
+
+        assertThat(run("! " + INSTALL.replace("site/", "cut/"))).contains("incomplete or damaged");
+    }
+
+    @Test
+    void settingsAreReadAsTheBrokerReadsThem() throws IOException {
+        Files.writeString(conf, "brokerName=eu-1\ntidemarkMode=\"Full\" # since May\n");
+        assertThat(run(INSTALL)).contains("in full mode");
+
+        Files.writeString(conf, "brokerName=eu-1\ntidemarkStrict=yes\n");
+        assertThat(run("! " + INSTALL)).contains("invalid tidemarkStrict");
+
+        Files.writeString(conf, "brokerName=eu-1\ntidemarkServers=a:1\ntidemarkmode=observe\n");
+        assertThat(run("! " + INSTALL)).contains("misspelt tidemarkMode");
+
+        Files.writeString(conf, "\ufeffbrokerName=eu-1\n");
+        assertThat(run("! " + INSTALL)).contains("byte order mark");
+    }
+
+    @Test
+    void siteOfTheEarlierReleaseLosesARemovedPersonsSecret() {
+        run(
+                "cp -a site old; bin/site old --accounts bob; rm -r old/{operator-bob,authority/{runs,generated}}; chmod -R a+r old/authority/*");
+
+        assertThat(run("sed -i /bob/d old/authority/people; bin/site old --revoke"))
+                .contains("Removed bob", "LOCKS OUT");
+        assertThat(run("find old -name bob.secret -o -perm -004")).isEmpty();
     }
 
     private static String listing(String name) {

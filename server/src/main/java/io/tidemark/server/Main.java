@@ -4,10 +4,15 @@ import ch.qos.logback.classic.LoggerContext;
 import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.storage.StorageClasses;
 import io.tidemark.raft.thread.Threads;
+import io.tidemark.server.settings.ServerSettings;
+import io.tidemark.server.settings.SettingsException;
+import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /** The entry point of a node: {@value CommandLine#USAGE}. {@link NodeExitCode} lists the exit codes. */
@@ -26,6 +31,14 @@ public final class Main {
         if (List.of(arguments).equals(List.of("--version"))) {
             System.out.println("tidemark " + BuildVersion.CURRENT);
             return;
+        } else if (arguments.length == 2 && arguments[0].equals("--check")) {
+            try {
+                ServerSettings.load(Optional.of(Path.of(arguments[1])), System.getenv(), Map.of(), false);
+                return;
+            } catch (SettingsException e) {
+                System.err.println(e.getMessage());
+                System.exit(NodeExitCode.BAD_SETTINGS.code());
+            }
         }
         Threads.create("storage-classes", StorageClasses::initialize).start();
         exit(new ReplicatedStoreFactory(), arguments);

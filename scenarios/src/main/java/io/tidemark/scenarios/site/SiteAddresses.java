@@ -68,5 +68,12 @@ public final class SiteAddresses implements Scenario {
             translated/n1/install --upgrade
             tidemark groups list
             """.formatted(PUBLIC, OWN)));
+        report.check("neither an invalid setting nor a truncated key reaches a running node", () -> {
+            requireText(
+                    host.run("echo positionsMax=many >>/etc/tidemark/n1.conf; ! translated/n1/install --upgrade"),
+                    "would not start again");
+            requireText(host.run(": >translated/n1/n1.key; ! translated/n1/install"), "incomplete or damaged");
+            host.run("tidemark groups list");
+        });
     }
 }
