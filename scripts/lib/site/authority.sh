@@ -85,7 +85,7 @@ check_authority() {
     for file in generated people more-accounts.conf; do [[ -e authority/$file ]] || missing+=" $file"; done
     touch authority/{generated,people}
     for file in id port runs nodes brokers {ca,raft-ca}.{key,crt} {broker,monitor}.secret $({ echo ops.secret && lines authority/generated; } | sort -u); do
-        [[ -s authority/$file ]] || is_given_up "$file" || missing+=" $file"
+        grep -qs '[[:alnum:]*]' "authority/$file" || is_given_up "$file" || missing+=" $file"
     done
     [[ -z $missing ]] ||
         die "$site/authority lacks$missing. The hosts depend on that, so put it back from your copy. --rotate NAME replaces a secret that is lost for good, and more-accounts.conf may be empty. Nothing was written."

@@ -35,7 +35,8 @@ update_secrets() {
         is_listed "$name" "$(account_names)" || die "--rotate has $name, expected one of: $(account_names | paste -sd' ' -). Nothing was written." 2
         [[ ! -e authority/$name.previous || $revoke == 1 ]] ||
             die "$name needs a new secret, but its last rotation is unfinished. Add --revoke, which ends both of its secrets. Nothing was written." 2
-        [[ ! -s authority/$name.secret ]] || mv "authority/$name".{secret,previous}
+        ! grep -qs '[[:alnum:]]' "authority/$name.secret" || mv "authority/$name".{secret,previous}
+        rm -f "authority/$name.secret"
     done
     ((!revoke)) || rm -f authority/*.previous
     for name in $(account_names); do

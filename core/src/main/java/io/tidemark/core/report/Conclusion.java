@@ -36,6 +36,7 @@ record Conclusion(
             return "The site is not fully protected: " + obstacle(unready);
         }
         return "Every broker is protected"
+                + (losses.stream().anyMatch(Loss::prevented) ? ", which prevents losses and repeats" : "")
                 + most.map(broker -> ": " + gain(broker, "repeats")).orElse("") + "."
                 + fixes.stream()
                         .filter(fix -> fix.kind().equals(Fix.NO_SPARE))

@@ -94,7 +94,7 @@ final class LossRules {
                     cause,
                     false,
                     event + ", the last acknowledged messages are gone",
-                    "The full mode does not prevent this."));
+                    "The full mode does not prevent this. Synchronous writes do."));
         }
     }
 
