@@ -158,6 +158,11 @@ public final class RawGroup {
         return new Received(Set.copyOf(stored), List.copyOf(deliveries));
     }
 
+    /** Returns how many of the sent messages the group has not received, whether or not a broker still has them. */
+    public long unreceived() {
+        return nextId - Set.copyOf(deliveries).size();
+    }
+
     /** Returns the ids of the messages in a broker's queues. */
     Set<Long> storedIn(Broker broker) throws IOException {
         Set<Long> ids = new HashSet<>();

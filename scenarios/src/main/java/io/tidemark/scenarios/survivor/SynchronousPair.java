@@ -89,7 +89,8 @@ record SynchronousPair(String name, Distribution release, Map<String, Object> se
                 .equals(RawGroup.allAt(Trial.MESSAGES))) {
             return "skipping-consumers";
         }
-        int skipped = trial.finish(pair.failOver()).tally().skipped();
+        trial.group().consumeUpTo(pair.failOver(), Long.MAX_VALUE);
+        long skipped = trial.group().unreceived();
         trial.report().note(trial.side().name() + " skips " + skipped);
         return skipped > 0 ? "uncopied-offsets" : "none";
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.offsets;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -50,7 +51,9 @@ final class IdleRowsTest {
             switch (random.nextInt(30)) {
                 case 0 -> table.put(name, row(step));
                 case 1 -> table.putIfAbsent(name, row(step));
-                case 2 -> table.computeIfAbsent(name, absent -> row(0)).put(1, step);
+                case 2 ->
+                    requireNonNull(table.computeIfAbsent(name, absent -> row(0)))
+                            .put(1, step);
                 case 3 -> table.putAll(Map.of(name, row(step)));
                 case 4 -> table.entrySet().removeIf(row -> row.getKey().equals(name));
                 case 5 -> copies.forEach(copy -> copy.resendRow(name));

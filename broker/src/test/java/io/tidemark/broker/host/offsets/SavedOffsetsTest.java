@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.offsets;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -73,14 +74,15 @@ class SavedOffsetsTest implements PluginLog {
                 var rows = snapshot.get();
                 record.announce(rows);
                 // A commit that comes now must not reach the file.
-                table.computeIfAbsent("orders@late", row -> new ConcurrentHashMap<>())
+                requireNonNull(table.computeIfAbsent("orders@late", row -> new ConcurrentHashMap<>()))
                         .merge(0, 1L, Long::sum);
                 return rows;
             });
         }
 
         Run save(long offset) {
-            table.computeIfAbsent(ROW, row -> new ConcurrentHashMap<>()).put(0, offset);
+            requireNonNull(table.computeIfAbsent(ROW, row -> new ConcurrentHashMap<>()))
+                    .put(0, offset);
             manager.persist();
             return this;
         }
