@@ -43,7 +43,12 @@ record ExceptionWatch(Stage stage) {
             Report.requireEqual("the exit code", command.code(), 0);
             Report.requireEqual(
                     "the figure is unqualified", UNQUALIFIED.matcher(said).find(), groupsByKind.isEmpty());
-            Report.requireEqual("the things to fix", said.split("To fix: ", -1).length - 1, groupsByKind.size());
+            boolean lacksSpare = stage.tidemark().cluster().nodes().size() < 3;
+            Report.requireEqual("a missing spare is named", said.contains("itself has no spare"), lacksSpare);
+            Report.requireEqual(
+                    "the things to fix",
+                    said.split("To fix: ", -1).length - 1,
+                    groupsByKind.size() + (lacksSpare ? 1 : 0));
             for (Uncovered each : check.uncovered()) {
                 for (String part : List.of(each.description(), each.remedy(), String.join(", ", each.groups()))) {
                     Report.requireEqual("'" + part + "' is shown", said.contains(part), true);
