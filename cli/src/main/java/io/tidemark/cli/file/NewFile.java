@@ -71,6 +71,9 @@ public final class NewFile {
         } catch (FileAlreadyExistsException e) {
             throw new CommandFailedException(ExitCode.FAILED, taken(path), e);
         } catch (IOException e) {
+            if (e.getClass() != IOException.class) {
+                throw e; // names its own file, which may be an input
+            }
             throw new CommandFailedException(
                     ExitCode.FAILED,
                     "cannot write " + path + ": " + FileFailure.describe(e)
