@@ -3,6 +3,7 @@ package io.tidemark.bench.micro;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.wire.Row;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -72,7 +73,9 @@ public class TableComparisonBenchmark {
     private static TableCopy copyOf(RocketMqOffsets offsets) {
         Class<?>[] types = {BrokerOffsets.class};
         Object view = Proxy.newProxyInstance(BrokerOffsets.class.getClassLoader(), types, (self, method, arguments) -> {
-            if (!method.getName().equals("rows")) {
+            if (method.isDefault()) {
+                return InvocationHandler.invokeDefault(self, method, arguments);
+            } else if (!method.getName().equals("rows")) {
                 throw new UnsupportedOperationException("a comparison called " + method);
             }
             return offsets.rows();
