@@ -84,8 +84,7 @@ final class ClusterFormCommand implements Callable<Integer> {
             terminal.say("cluster " + existing.get() + " exists. Nothing was changed.");
             return ExitCode.DONE;
         }
-        terminal.say(
-                "This starts a cluster without offsets. To bring back a lost one, use 'tidemark restore' instead.");
+        terminal.say("A new cluster starts without offsets. To bring back a lost one, use 'tidemark restore' instead.");
         if (!plans.approves(terminal)) {
             return ExitCode.DONE;
         }
@@ -93,7 +92,7 @@ final class ClusterFormCommand implements Callable<Integer> {
             pause(start, "no cluster was bootstrapped");
         }
         if (!requested) {
-            terminal.say("The cluster was bootstrapped meanwhile. Nothing was changed.");
+            terminal.say("The cluster exists. Nothing was changed.");
             return ExitCode.DONE;
         }
         Optional<NodeStatusBody> leader = servers.clusterStatus().leader();
