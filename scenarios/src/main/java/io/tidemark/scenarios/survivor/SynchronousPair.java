@@ -119,7 +119,7 @@ record SynchronousPair(String name, Distribution release, Map<String, Object> se
         master.start();
         ReportedLosses.expect(trial.side(), loss);
         pair.loseFollowingMessages();
-        long acknowledged = Trial.MESSAGES + (isAcknowledged(trial, master) ? 1 : 0);
+        int acknowledged = Trial.MESSAGES + (isAcknowledged(trial, master) ? 1 : 0);
         trial.allow("short-log");
         return pair.failOver().admin().read(trial.side().topic(), 0).size() < acknowledged ? "lost-tail" : "none";
     }
