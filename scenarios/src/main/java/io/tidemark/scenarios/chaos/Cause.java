@@ -12,6 +12,8 @@ enum Cause {
     NO_TIDEMARK_LEADER,
     /** A topic was created on the master alone, less than a slave's interval between copies before the fault. */
     NEW_TOPIC,
+    /** A master ran for 5 s or more after its last write to Tidemark, and then died. */
+    DETACHED_MASTER,
     /** A master could not write. */
     FULL_DISK;
 
@@ -20,6 +22,7 @@ enum Cause {
             case LOST_TAIL -> Set.of("short-log");
             case NO_TIDEMARK_LEADER -> Set.of(PluginWarning.TIMED_OUT_LOAD, "late-load");
             case NEW_TOPIC -> Set.of("uncopied");
+            case DETACHED_MASTER -> Set.of();
             case FULL_DISK -> Set.of("failed-writes");
         };
         return kinds.contains(warning.kind());
@@ -28,6 +31,7 @@ enum Cause {
     boolean explains(TakeoverRecord record) {
         String outcome = switch (this) {
             case LOST_TAIL, NEW_TOPIC -> "kept";
+            case DETACHED_MASTER -> "stale";
             case FULL_DISK -> "protected";
             case NO_TIDEMARK_LEADER -> "late";
         };

@@ -127,7 +127,8 @@ record MasterFaults(Site site, Clients clients, Broker master) {
         master.kill();
         links.forEach(Link::reset);
         bringBack(failOver());
-        return Set.of();
+        // The last write can precede the cut by a second.
+        return fault.length().toSeconds() >= 4 ? Set.of(Cause.DETACHED_MASTER) : Set.of();
     }
 
     Set<Cause> elect(Broker successor) throws IOException, InterruptedException {
