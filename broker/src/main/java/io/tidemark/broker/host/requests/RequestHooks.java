@@ -68,7 +68,7 @@ public final class RequestHooks {
             }
         });
         Object polls = Symbol.POP_POLLS.call(Symbol.POP_PROCESSOR.call(controller));
-        if (polls != null) {
+        if (polls != null && Symbol.WOKEN_POPS.isOf(polls)) {
             // A POP request that has waited for a message resumes here, and not at its port.
             StockProcessor stock =
                     StockProcessor.of(controller, RequestCode.POP_MESSAGE).get(0);
