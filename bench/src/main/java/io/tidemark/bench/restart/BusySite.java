@@ -123,7 +123,7 @@ final class BusySite {
             long mark = System.currentTimeMillis();
             List<Rejection> rejections = retry(() -> {
                 sequence++;
-                return connection.write(new Write(token, sequence, token, sequence, mark, 0, LINEAGE, rows));
+                return connection.write(new Write(token, sequence, token, sequence, mark, 0, LINEAGE, rows, false));
             });
             if (!rejections.isEmpty()) {
                 throw new IOException(

@@ -119,7 +119,7 @@ final class Measurements {
     synchronized void failed(IOException failure) {
         if (System.nanoTime() - measureStart >= 0) {
             String kind = failure instanceof RejectedException rejected
-                    ? rejected.errorKind()
+                    ? rejected.errorKind
                     : failure.getClass().getSimpleName();
             failures.merge(kind, 1L, Long::sum);
         }

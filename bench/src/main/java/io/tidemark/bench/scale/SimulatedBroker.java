@@ -248,13 +248,12 @@ final class SimulatedBroker implements AutoCloseable {
             try {
                 return call.run();
             } catch (IOException e) {
-                boolean permanent =
-                        e instanceof RejectedException rejected && !TRANSIENT.contains(rejected.errorKind());
+                boolean permanent = e instanceof RejectedException rejected && !TRANSIENT.contains(rejected.errorKind);
                 if (permanent || closed || System.nanoTime() - deadline > 0) {
                     throw new IOException(name + ": " + e.getMessage(), e);
                 }
                 onFailure.accept(e);
-                long postponed = e instanceof RejectedException rejected ? rejected.postponedMillis() : 0;
+                long postponed = e instanceof RejectedException rejected ? rejected.postponedMillis : 0;
                 MILLISECONDS.sleep(postponed > 0 ? postponed : pause);
             }
         }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.gain;
 
+import io.tidemark.broker.sync.port.BrokerOffsets;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,12 +25,6 @@ public final class AvoidedRepeats {
 
     private static final int EARLY_MAX = 100_000;
 
-    /** The broker's table. */
-    public interface Table {
-        @Nullable
-        Long get(String row, int queueId);
-    }
-
     private static final class Offer {
         /** The table's offset. Once that has changed, a stock broker would have a newer one too. */
         final @Nullable Long own;
@@ -42,7 +37,7 @@ public final class AvoidedRepeats {
         }
     }
 
-    private final Table table;
+    private final BrokerOffsets.Lookup table;
     private final boolean observes;
 
     /** By row and queue id. Changed only under the lock; a row without an offer is looked up without it. */
@@ -55,7 +50,7 @@ public final class AvoidedRepeats {
     private long unrecorded;
     private long postponedNanos;
 
-    public AvoidedRepeats(Table table, boolean observes) {
+    public AvoidedRepeats(BrokerOffsets.Lookup table, boolean observes) {
         this.table = table;
         this.observes = observes;
         this.awaitsMerge = observes;

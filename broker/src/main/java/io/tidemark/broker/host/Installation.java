@@ -22,6 +22,7 @@ import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.lag.Reporter;
 import io.tidemark.broker.lag.SentResets;
+import io.tidemark.broker.lag.SentResets.Delivery;
 import io.tidemark.broker.replica.KnownPeers;
 import io.tidemark.broker.replica.Neighbours;
 import io.tidemark.broker.replica.ReplicaReporter;
@@ -36,6 +37,7 @@ import io.tidemark.broker.sync.report.HookGuard;
 import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.ReplicaReport;
+import io.tidemark.broker.wire.Texts;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.TidemarkConnection;
 import java.io.IOException;
@@ -45,7 +47,6 @@ import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -75,7 +76,7 @@ public final class Installation {
             Properties brokerConf = brokerConf(controller);
             mayBeStrict = true;
             PluginSettings settings = PluginSettings.load(brokerConf, System.getProperties());
-            mayBeStrict = settings != null && settings.strict();
+            mayBeStrict = settings != null && settings.strict;
             if (settings == null) {
                 stayInactive(controller, brokerConf, logger);
             } else {
@@ -129,10 +130,10 @@ public final class Installation {
         RocketMqVersion version = RocketMqVersion.current();
         version.requireSupported();
         version.warnIfUntested(logger);
-        Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
+        Mode mode = settings.observes ? Mode.OBSERVE : settings.strict ? Mode.STRICT : Mode.FULL;
         Mechanisms mechanisms = new Mechanisms(version, Symbol.USES_DLEDGER.isTrue(controller.getMessageStoreConfig()));
         if (!mechanisms.isOn(Mechanism.OFFSETS)) {
-            if (!settings.strict() && !settings.servers().isEmpty()) {
+            if (!settings.strict && !settings.servers.isEmpty()) {
                 UnsupportedReplica.report(controller, settings, identity(mode, version), mechanisms, logger);
             }
             throw new IllegalStateException(mechanisms.defect());
@@ -143,18 +144,18 @@ public final class Installation {
         HookGuard hooks = new HookGuard(logger);
         // The repair comes first: it needs no Tidemark, and all other parts read the queues.
         DledgerQueues dledger = mechanisms.isOn(Mechanism.QUEUE_REPAIR)
-                ? new DledgerQueues(controller, settings.observes(), hooks, logger)
+                ? new DledgerQueues(controller, settings.observes, hooks, logger)
                 : null;
         SettingsUpdates.install(controller, logger);
         SettingsWatch watch = new SettingsWatch(settings, logger);
-        if (settings.servers().isEmpty()) {
+        if (settings.servers.isEmpty()) {
             throw new IllegalArgumentException(watch.problem());
         }
         String brokerName = BrokerName.inTidemark(controller.getBrokerConfig().getBrokerName());
         ConsumerResets resets = new ConsumerResets(controller, logger);
         StockOffsetTable table = new StockOffsetTable(controller, resets, mode);
         RocketMqBroker broker =
-                new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis(), hooks);
+                new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis, hooks);
         if (dledger != null) {
             broker.log().withholdProofWhile(dledger::proveNothing);
         }
@@ -163,11 +164,11 @@ public final class Installation {
                 settings, brokerName, broker::isOwnOrMasterAddress, store.resolve("tidemark.cluster"), logger::warn);
         guard.start();
         Supplier<Tidemark> connections = () -> new TidemarkConnection(settings, brokerName, guard);
-        if (settings.strict()) {
+        if (settings.strict) {
             requireReachable(connections, settings);
         }
         Replicator replicator = new Replicator(
-                broker, connections, settings.attachTimeoutMillis(), mode, new SystemEnvironment(logger), logger);
+                broker, connections, settings.attachTimeoutMillis, mode, new SystemEnvironment(logger), logger);
         undo.add(replicator::abandon);
         hooks.reportTo(replicator::failed);
         if (dledger != null) {
@@ -190,14 +191,10 @@ public final class Installation {
                 logger);
         PullOffsets pulls = new PullOffsets(controller);
         RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats, pulls);
-        SentResets sent = new SentResets(table::rows, !settings.observes(), System::nanoTime);
+        SentResets sent = new SentResets(table::rows, !settings.observes, System::nanoTime);
         ResetHooks sentResets = new ResetHooks(replicator, sent, pulls, broker.log()::isStatic);
         table.onReset((row, before, after, change) -> sentResets.send(
-                row,
-                before,
-                after,
-                resets.usesServerSide() ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.SENT,
-                change));
+                row, before, after, resets.usesServerSide() ? Delivery.WITH_NEXT_PULL : Delivery.SENT, change));
         LagTracker lag = new LagTracker(
                 table::rows,
                 table.changes(),
@@ -206,7 +203,7 @@ public final class Installation {
                 replicator::record,
                 System::nanoTime,
                 System::currentTimeMillis);
-        SavedMessages saved = new SavedMessages(settings.observes(), broker::address, replicator::record, logger);
+        SavedMessages saved = new SavedMessages(settings.observes, broker::address, replicator::record, logger);
         SurvivorHooks survivors = mechanisms.isOn(Mechanism.SURVIVORS)
                 ? new SurvivorHooks(
                         controller,
@@ -215,13 +212,13 @@ public final class Installation {
                         table,
                         saved)
                 : null;
-        resets.onRedirect((row, offsets) -> {
+        resets.onReset((row, offsets) -> {
             lag.reset(row, offsets);
             if (survivors != null) {
                 survivors.reset(row, offsets);
             }
         });
-        new RequestHooks(controller, replicator, lag, heartbeats, table, resets, sentResets, pulls).install();
+        new RequestHooks(controller, replicator, lag, heartbeats, table, resets, sentResets).install();
         new PullHook(survivors, sentResets).install(controller, replicator);
         RuntimeInfo.show(controller, hooks, () -> {
             Map<String, String> fields = replicator.statusFields();
@@ -237,10 +234,10 @@ public final class Installation {
         if (mode != Mode.OBSERVE) {
             FollowerCopies.install(controller, broker.log(), hooks);
         }
-        broker.log().store().getDispatcherList().addLast(message -> hooks.run("the role", replicator::checkRole));
+        broker.log().store.getDispatcherList().addLast(message -> hooks.run("the role", replicator::checkRole));
         table.announceSavesTo(replicator);
         if (mechanisms.isOn(Mechanism.REPORTS)) {
-            new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
+            new Reporter(lag, connections.get(), settings.servers.size(), replicator::token, logger)
                     .start(replicator::isStopped);
             cluster.start(broker::isRunning, replicator::isStopped);
         }
@@ -251,8 +248,8 @@ public final class Installation {
                 survivors == null ? () -> {} : () -> hooks.run("surviving consumers", survivors::tick),
                 member);
         undo.clear();
-        logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes() + " strict="
-                + settings.strict() + " version="
+        logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes + " strict="
+                + settings.strict + " version="
                 + Installation.class.getPackage().getImplementationVersion() + " mechanisms=" + mechanisms);
     }
 
@@ -277,20 +274,20 @@ public final class Installation {
     private static ReplicaReport.Identity identity(Mode mode, RocketMqVersion version) {
         return new ReplicaReport.Identity(
                 ThreadLocalRandom.current().nextLong(),
-                mode.name().toLowerCase(Locale.ROOT),
+                Texts.label(mode),
                 Objects.toString(Installation.class.getPackage().getImplementationVersion(), ""),
-                version.name());
+                version.name);
     }
 
     private static void requireReachable(Supplier<Tidemark> connections, PluginSettings settings) {
-        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.attachTimeoutMillis());
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.attachTimeoutMillis);
         try (Tidemark tidemark = connections.get()) {
             for (int attempts = 1; ; attempts++) {
                 try {
                     tidemark.describeClaim();
                     return;
                 } catch (IOException e) {
-                    if (attempts >= settings.servers().size() && System.nanoTime() - deadlineNanos >= 0) {
+                    if (attempts >= settings.servers.size() && System.nanoTime() - deadlineNanos >= 0) {
                         throw new UncheckedIOException(
                                 "tidemarkStrict=true, and Tidemark is not available: " + e.getMessage()
                                         + ". Start Tidemark, or set tidemarkStrict=false to use the broker's own offsets",

@@ -18,7 +18,6 @@ import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.replication.DledgerReplication;
 import io.tidemark.broker.host.replication.HaReplication;
-import io.tidemark.broker.host.replication.NoReplication;
 import io.tidemark.broker.host.replication.Rejoin;
 import io.tidemark.broker.replica.Replication;
 import io.tidemark.broker.sync.port.Broker;
@@ -88,7 +87,7 @@ final class RocketMqBroker implements Broker {
         this.offsets = offsets;
         this.log = new RocketMqLog(controller, version, flushIntervalMillis);
         Object scheduler =
-                Symbol.SCHEDULE.exists() ? Symbol.SCHEDULE.get(controller) : Symbol.SCHEDULE_OF_STORE.get(log.store());
+                Symbol.SCHEDULE.exists() ? Symbol.SCHEDULE.get(controller) : Symbol.SCHEDULE_OF_STORE.get(log.store);
         // The verdict of a release before 4.9.4 needs the offsets to name them as an exception.
         this.delayLevels = mechanisms.isOn(Mechanism.DELAY_LEVELS) || version.restartsQueues()
                 ? RocketMqDelayLevels.of(scheduler)
@@ -109,14 +108,14 @@ final class RocketMqBroker implements Broker {
         Object member = log.dledgerState();
         this.dledger = member == null ? null : dledgerRole(member);
         this.endAtStart = dledger == null ? log.end() : -1;
-        this.failedWrites = new FailedWrites(controller, log.store(), mode);
+        this.failedWrites = new FailedWrites(controller, log.store, mode);
         this.catalog = new RocketMqCatalog(controller, offsets, log);
         offsets.beforeCopies((row, positions) -> hooks.run("copied offsets", () -> {
             if (ownWrites.pops(RowNames.group(row))) {
                 catalog.rewindIfTopicIsMissing(row, positions);
             }
         }));
-        log.store()
+        log.store
                 .getDispatcherList()
                 .addLast(message -> hooks.run("the count of own writes", () -> ownWrites.dispatch(message)));
         ownServices.add(new TransactionChecks(offsets, log));
@@ -178,7 +177,7 @@ final class RocketMqBroker implements Broker {
     private Role controllerRole() {
         return controllerRole(
                 () -> controller.getReplicasManager().getMasterEpoch(),
-                () -> log.store().getStateMachineVersion(),
+                () -> log.store.getStateMachineVersion(),
                 this::hasSlaveRole);
     }
 
@@ -225,8 +224,8 @@ final class RocketMqBroker implements Broker {
         if (member != null) {
             return new DledgerReplication(member);
         }
-        Object service = Symbol.HA_SERVICE.call(log.store());
-        return service == null ? new NoReplication() : new HaReplication(service);
+        Object service = Symbol.HA_SERVICE.call(log.store);
+        return service == null ? Replication.NONE : new HaReplication(service);
     }
 
     /** Returns whether an address is that of this broker, or of the master whose table it copies. Thread-safe. */

@@ -2,11 +2,10 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.host.release.Mechanisms;
 import io.tidemark.broker.host.release.Symbol;
-import io.tidemark.broker.host.replication.NoReplication;
-import io.tidemark.broker.replica.Coverage;
 import io.tidemark.broker.replica.KnownPeers;
 import io.tidemark.broker.replica.Neighbours;
 import io.tidemark.broker.replica.ReplicaReporter;
+import io.tidemark.broker.replica.Replication;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.Role;
@@ -14,17 +13,15 @@ import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.ReplicaReport;
 import io.tidemark.broker.wire.TidemarkConnection;
-import io.tidemark.broker.wire.Uncovered;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.broker.BrokerController;
 
 /** A broker whose RocketMQ lacks something essential. The plug-in changes nothing in it, and only sends reports that say why. */
-final class UnsupportedReplica implements Coverage {
+final class UnsupportedReplica {
     private UnsupportedReplica() {}
 
     static void report(
@@ -44,8 +41,8 @@ final class UnsupportedReplica implements Coverage {
                         controller::getBrokerAddr,
                         identity,
                         () -> mechanisms.amend(forecast(controller)),
-                        new UnsupportedReplica(),
-                        new NoReplication(),
+                        servesConsumers -> Collections.emptyList(),
+                        Replication.NONE,
                         new KnownPeers(store.resolve("tidemark.peers"), logger::warn),
                         new Neighbours(Collections::emptyList, store.resolve("tidemark.retired"), logger::warn),
                         new TidemarkConnection(settings, name, guard),
@@ -55,25 +52,8 @@ final class UnsupportedReplica implements Coverage {
 
     /** A slave reports no role, because the nodes would take one without a known connection for disconnected. */
     private static Forecast forecast(BrokerController controller) {
-        Role role = controller.getBrokerConfig().getBrokerId() == 0 ? Role.master(0) : Role.STARTING;
-
+        String role = (controller.getBrokerConfig().getBrokerId() == 0 ? Role.master(0) : Role.STARTING).label();
         return new Forecast(
-                Forecast.Outcome.UNKNOWN,
-                "",
-                "",
-                "",
-                role.label(),
-                0,
-                Forecast.NO_FIGURE,
-                null,
-                Collections.emptyList());
-    }
-
-    @Override
-    public void sample(long nowMillis) {}
-
-    @Override
-    public List<Uncovered> uncovered(boolean servesConsumers) {
-        return Collections.emptyList();
+                Forecast.Outcome.UNKNOWN, "", "", "", role, 0, Forecast.NO_FIGURE, null, Collections.emptyList());
     }
 }

@@ -20,7 +20,7 @@ final class Backlog {
     private static final long BLOCKED_MILLIS = 20_000;
 
     private final TrackedRow row;
-    private final int queueId;
+    final int queueId;
     private long offset = -1;
     private long end;
 
@@ -178,10 +178,6 @@ final class Backlog {
                 pulls ? ReadAhead.UNCOMMITTED : locked ? ReadAhead.BLOCKED_IN_ORDER : ReadAhead.BLOCKED);
     }
 
-    int queueId() {
-        return queueId;
-    }
-
     /** Compares the unconsumed messages with the filter again, because new consumers may have another filter. */
     void consumersStarted() {
         candidate = first;
@@ -201,16 +197,16 @@ final class Backlog {
         Object own = connection;
         connection = null;
         Object last = own == null ? anyQueue : own;
-        QueueClient holder = isStanding() ? queues.lockHolder(row.topic(), row.group(), queueId) : null;
+        QueueClient holder = isStanding() ? queues.lockHolder(row.topic, row.group, queueId) : null;
         locked = holder != null;
-        hasStaleLock = holder != null && holder.address.isEmpty() && queues.consumers(row.group()) > 0;
+        hasStaleLock = holder != null && holder.address.isEmpty() && queues.consumers(row.group) > 0;
         QueueClient before = client;
         clientAt = locked || last != null ? now : clientAt;
         if (holder != null) {
             // A lock outlives its holder's connection, and with that the address.
             client = (holder.address.isEmpty() && client != null && client.id.equals(holder.id)) ? client : holder;
         } else if (last != null) {
-            client = queues.client(row.group(), last);
+            client = queues.client(row.group, last);
         }
         if (before != null && client != null && !before.id.equals(client.id)) {
             settledAt = now + BLOCKED_MILLIS;
@@ -258,9 +254,9 @@ final class Backlog {
      */
     void lookUp(Queues queues, long now) {
         lookedUpAt = now;
-        String topic = row.topic();
+        String topic = row.topic;
         if (standing && !matched) {
-            Filter known = queues.filter(topic, row.group());
+            Filter known = queues.filter(topic, row.group);
             filter = known == null ? filter : known;
             long limit = candidate + Math.min(end - candidate, filter.messagesMax());
             long match = filter.firstMatch(queueId, candidate, limit);

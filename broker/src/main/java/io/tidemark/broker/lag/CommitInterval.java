@@ -1,5 +1,7 @@
 package io.tidemark.broker.lag;
 
+import java.util.Arrays;
+
 /**
  * The interval at which a pull consumer commits one queue. Such a consumer fetches ahead even when its application has stopped,
  * so only a missed commit tells a stuck one from a stream job between two checkpoints. Times are milliseconds on a monotonic
@@ -31,10 +33,7 @@ final class CommitInterval {
 
     /** Whether a commit is overdue when a message has waited for so long. */
     boolean isOverdue(long waitedMillis) {
-        long longest = 0;
-        for (long interval : intervals) {
-            longest = Math.max(longest, interval);
-        }
+        long longest = Arrays.stream(intervals).max().orElse(0);
         return waitedMillis > Math.min(2 * longest, DUE_MILLIS_MAX);
     }
 }

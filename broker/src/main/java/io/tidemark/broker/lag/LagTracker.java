@@ -139,7 +139,7 @@ public final class LagTracker {
         BiConsumer<String, Map<Integer, Long>> observe = (key, positions) -> {
             TrackedRow row = tracked(key);
             if (row != null) {
-                TopicBounds bounds = topics.computeIfAbsent(row.topic(), topic -> new TopicBounds(queues, topic));
+                TopicBounds bounds = topics.computeIfAbsent(row.topic, topic -> new TopicBounds(queues, topic));
                 if (row.observe(positions, bounds, now)) {
                     lagging.add(row);
                 } else if (row.hasLosses() || lostResets.containsKey(key)) {
@@ -152,7 +152,7 @@ public final class LagTracker {
         lagging.forEach(row -> row.setActive(isActive(row, now, hasProxy), now));
         lagging.stream()
                 .filter(row -> subscriptions(row).areAll(Subscriber.Style.PULL))
-                .forEach(row -> row.readTo(queues.pulled(row.key()), now));
+                .forEach(row -> row.readTo(queues.pulled(row.key), now));
         lookUp(lagging, now);
         lagging.forEach(row -> row.findClients(queues, now));
 
@@ -167,7 +167,7 @@ public final class LagTracker {
                         report,
                         subscriptions(row),
                         cause(row, now, hasProxy),
-                        lostResets.getOrDefault(row.key(), Collections.emptySet()),
+                        lostResets.getOrDefault(row.key, Collections.emptySet()),
                         now));
         groups.values().forEach(group -> group.addTo(report, queues, now, wall));
         lagging.forEach(row -> row.addDetailsTo(report));
@@ -190,9 +190,9 @@ public final class LagTracker {
                     .filter(Objects::nonNull)
                     .forEach(TrackedRow::wake);
             for (TrackedRow row : rows.values()) {
-                Map<Integer, Long> positions = row.isIdle() ? null : live.get(row.key());
+                Map<Integer, Long> positions = row.isIdle() ? null : live.get(row.key);
                 if (positions != null) {
-                    observe.accept(row.key(), positions);
+                    observe.accept(row.key, positions);
                 }
             }
             return;
@@ -230,7 +230,7 @@ public final class LagTracker {
         if (ofGroup.areAll(Subscriber.Style.BROADCASTING)) {
             return QueueCause.BROADCASTING;
         }
-        return isDropped(row, now, hasProxy) ? QueueCause.UNSUBSCRIBED : obstacle(row.topic(), row.group(), ofGroup);
+        return isDropped(row, now, hasProxy) ? QueueCause.UNSUBSCRIBED : obstacle(row.topic, row.group, ofGroup);
     }
 
     private @Nullable QueueCause obstacle(String topic, String group, Subscriptions ofGroup) {
@@ -250,18 +250,18 @@ public final class LagTracker {
     }
 
     private Subscriptions subscriptions(TrackedRow row) {
-        return subscriptions.getOrDefault(row.group(), Subscriptions.UNKNOWN);
+        return subscriptions.getOrDefault(row.group, Subscriptions.UNKNOWN);
     }
 
     /** Whether a row's group runs without its topic. */
     private boolean isDropped(TrackedRow row, long now, boolean hasProxy) {
-        String topic = row.subscribedTopic();
+        String topic = row.subscribedTopic;
         return subscriptions(row).excludes(topic)
-                && !rows.getOrDefault(RowNames.of(topic, row.group()), row).isInUse(now, hasProxy);
+                && !rows.getOrDefault(RowNames.of(topic, row.group), row).isInUse(now, hasProxy);
     }
 
     private TrackedGroup group(TrackedRow row, long now) {
-        return groups.computeIfAbsent(row.group(), name -> new TrackedGroup(name, now));
+        return groups.computeIfAbsent(row.group, name -> new TrackedGroup(name, now));
     }
 
     private @Nullable TrackedRow tracked(String key) {
@@ -274,11 +274,11 @@ public final class LagTracker {
 
     /** Whether a row has running consumers. POP consumers read retry topics without ever naming them. */
     private boolean isActive(TrackedRow row, long now, boolean hasProxy) {
-        if (row.isInUse(now, hasProxy) || subscriptions(row).topics().contains(row.topic())) {
+        if (row.isInUse(now, hasProxy) || subscriptions(row).topics().contains(row.topic)) {
             return true;
         }
-        Set<String> subscribed = queues.subscribedTopics(row.group());
-        return row.isRetry() ? !subscribed.isEmpty() || group(row, now).isInUse() : subscribed.contains(row.topic());
+        Set<String> subscribed = queues.subscribedTopics(row.group);
+        return row.isRetry ? !subscribed.isEmpty() || group(row, now).isInUse() : subscribed.contains(row.topic);
     }
 
     /** Does the lookups that have waited longest, and then continues those whose filter has more to compare. */

@@ -82,8 +82,7 @@ public final class Reporter {
         try {
             send(tracker.pass());
         } catch (IOException e) {
-            if (e instanceof RejectedException
-                    && ((RejectedException) e).errorKind().equals("UNSUPPORTED")) {
+            if (e instanceof RejectedException && ((RejectedException) e).errorKind.equals("UNSUPPORTED")) {
                 return triedOldNode();
             }
             warn("failed", "cannot report the queues, so Tidemark shows no lag; retrying: " + e.getMessage());

@@ -1,5 +1,6 @@
 package io.tidemark.broker.lag;
 
+import io.tidemark.broker.sync.table.Rows;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -221,9 +222,8 @@ public final class SentResets {
     }
 
     private boolean isOver(String row, int queueId, Reset reset) {
-        Map<Integer, Long> positions = table.get().get(row);
-        Long offset = positions == null ? null : positions.get(queueId);
-        return offset == null
+        long offset = Rows.offset(table.get(), row, queueId);
+        return offset < 0
                 || (reset.state == State.LOST
                         ? nanoClock.getAsLong() - reset.sinceNanos >= LOST_NANOS
                         : offset != reset.to && offset != reset.stored);

@@ -1,8 +1,8 @@
 package io.tidemark.broker.lag;
 
 import io.tidemark.broker.wire.QueueReport;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** A group's consumers and dead letters. Used only by the thread {@code tidemark-report}. */
 final class TrackedGroup {
@@ -13,24 +13,14 @@ final class TrackedGroup {
     private final String deadLetterTopic;
     private final long trackedAt;
 
-    /** The passes of the last 5 minutes that found new dead letters, oldest first. */
-    private final Deque<Growth> recent = new ArrayDeque<>(0);
+    /** By the time of each pass of the last 5 minutes that found new dead letters, their number before it. */
+    private final NavigableMap<Long, Long> recent = new TreeMap<>();
 
     /** -1 before the first pass. */
     private long deadLetters = -1;
 
     private int rows;
     private boolean inUse;
-
-    private static final class Growth {
-        final long at;
-        final long before;
-
-        Growth(long at, long before) {
-            this.at = at;
-            this.before = before;
-        }
-    }
 
     TrackedGroup(String name, long now) {
         this.name = name;
@@ -92,17 +82,16 @@ final class TrackedGroup {
         if (total < deadLetters) {
             recent.clear();
         } else if (total > deadLetters) {
-            recent.addLast(new Growth(now, deadLetters));
+            recent.putIfAbsent(now, deadLetters);
         }
         deadLetters = total;
-        while (!recent.isEmpty() && now - recent.getFirst().at >= RATE_MILLIS) {
-            recent.removeFirst();
-        }
+        recent.headMap(now - RATE_MILLIS, true).clear();
     }
 
     /** Rounds up, so that a single dead letter shows. */
     private long perMinute(long now) {
         long millis = Math.max(MINUTE_MILLIS, Math.min(RATE_MILLIS, now - trackedAt));
-        return recent.isEmpty() ? 0 : ((deadLetters - recent.getFirst().before) * MINUTE_MILLIS + millis - 1) / millis;
+        long added = recent.isEmpty() ? 0 : deadLetters - recent.firstEntry().getValue();
+        return (added * MINUTE_MILLIS + millis - 1) / millis;
     }
 }

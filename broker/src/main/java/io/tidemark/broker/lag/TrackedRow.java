@@ -33,11 +33,13 @@ final class TrackedRow {
 
     private static final long NEVER = Long.MIN_VALUE;
 
-    private final String key;
-    private final String topic;
-    private final String group;
-    private final boolean isRetry;
-    private final String subscribedTopic;
+    final String key;
+    final String topic;
+    final String group;
+    final boolean isRetry;
+
+    /** The topic by which consumers name this row. The retry topic of POP, such as %RETRY%group_topic, follows its topic. */
+    final String subscribedTopic;
 
     /** By queue id, for the topic's readable queues; -1 if the row has no offset there. */
     private long[] offsets = {};
@@ -78,31 +80,8 @@ final class TrackedRow {
         this.key = key;
         this.topic = RowNames.topic(key);
         this.group = RowNames.group(key);
-        String retry = "%RETRY%" + group;
-        this.isRetry = topic.startsWith(retry);
-        boolean isPopRetry = topic.startsWith(retry + '_') || topic.startsWith(retry + '+');
-        this.subscribedTopic = isPopRetry ? topic.substring(retry.length() + 1) : topic;
-    }
-
-    String key() {
-        return key;
-    }
-
-    String topic() {
-        return topic;
-    }
-
-    String group() {
-        return group;
-    }
-
-    boolean isRetry() {
-        return isRetry;
-    }
-
-    /** Returns the topic by which consumers name this row. The retry topic of POP, such as %RETRY%group_topic, follows its topic. */
-    String subscribedTopic() {
-        return subscribedTopic;
+        this.isRetry = topic.startsWith("%RETRY%" + group);
+        this.subscribedTopic = RowNames.sourceTopic(key);
     }
 
     /** Records a consumer's request for this row. */
@@ -251,11 +230,7 @@ final class TrackedRow {
     void findClients(Queues queues, long now) {
         Object popping = anyQueue;
         anyQueue = null;
-        for (Backlog backlog : backlogs) {
-            if (backlog != null) {
-                backlog.findClient(queues, popping, now);
-            }
-        }
+        backlogs().forEach(backlog -> backlog.findClient(queues, popping, now));
     }
 
     /**
@@ -282,8 +257,8 @@ final class TrackedRow {
     void readTo(Map<Integer, Long> pulled, long now) {
         intervals = intervals == null ? new HashMap<>() : intervals;
         for (Backlog backlog : backlogs()) {
-            CommitInterval interval = intervals.computeIfAbsent(backlog.queueId(), first -> new CommitInterval(now));
-            backlog.readTo(pulled.getOrDefault(backlog.queueId(), 0L), interval, now);
+            CommitInterval interval = intervals.computeIfAbsent(backlog.queueId, first -> new CommitInterval(now));
+            backlog.readTo(pulled.getOrDefault(backlog.queueId, 0L), interval, now);
         }
     }
 
@@ -298,7 +273,7 @@ final class TrackedRow {
         if (!pulls && !read.isEmpty()) {
             Map<Integer, Long> pulled = queues.pulled(key);
             boolean pushes = subscriptions.areAll(Subscriber.Style.PUSH);
-            read.removeIf(backlog -> !backlog.isBlocked(pulled.getOrDefault(backlog.queueId(), 0L), pushes, now));
+            read.removeIf(backlog -> !backlog.isBlocked(pulled.getOrDefault(backlog.queueId, 0L), pushes, now));
         }
         if (!read.isEmpty() && report.rowReads(key, read.size())) {
             read.forEach(backlog -> backlog.addReadTo(report, pulls));

@@ -7,7 +7,7 @@ import java.util.List;
 /** Finds the exceptions to a replica's forecast. Called only by the thread tidemark-member. */
 public interface Coverage {
     /** Observes the consumers. Called about twice a second. */
-    void sample(long nowMillis);
+    default void sample(long nowMillis) {}
 
     /**
      * Returns what the replica has now.

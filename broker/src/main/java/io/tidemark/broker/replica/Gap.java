@@ -1,9 +1,9 @@
 package io.tidemark.broker.replica;
 
 import io.tidemark.broker.wire.Forecast;
+import io.tidemark.broker.wire.Texts;
 import io.tidemark.broker.wire.Uncovered;
 import java.util.Collections;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -72,15 +72,12 @@ public enum Gap {
 
     /** As {@link #found()}, with sentences that follow the description. */
     public Uncovered found(String details) {
-        return new Uncovered(kind(), description + ' ' + details, remedy, Collections.emptySet(), Forecast.NO_FIGURE);
+        return new Uncovered(
+                Texts.label(this), description + ' ' + details, remedy, Collections.emptySet(), Forecast.NO_FIGURE);
     }
 
     /** Returns this gap as an exception of some groups. */
     public Uncovered foundIn(Set<String> groups, long repeats) {
-        return new Uncovered(kind(), description, remedy, groups, repeats);
-    }
-
-    private String kind() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return new Uncovered(Texts.label(this), description, remedy, groups, repeats);
     }
 }

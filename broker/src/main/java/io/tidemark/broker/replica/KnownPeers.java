@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.broker.settings.LineFile;
 import io.tidemark.broker.wire.ReplicaReport;
 import java.nio.file.Path;
 import java.util.ArrayList;

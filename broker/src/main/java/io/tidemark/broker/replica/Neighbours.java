@@ -1,5 +1,6 @@
 package io.tidemark.broker.replica;
 
+import io.tidemark.broker.settings.LineFile;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

@@ -133,17 +133,7 @@ public final class ReplicaReporter {
             if (peers.update(replication.peers(), nowMillis) || nowMillis >= dueMillis) {
                 dueMillis = nowMillis + INTERVAL_MILLIS;
                 Forecast forecast = forecasts.get();
-                Retirements retired = sink.reportMember(new ReplicaReport(
-                        address.get(),
-                        identity,
-                        ++sequence,
-                        false,
-                        forecast,
-                        replication.link(),
-                        peers.list(monotonicMillis.getAsLong()),
-                        uncovered(forecast),
-                        neighbours.next(),
-                        coverage.settings()));
+                Retirements retired = send(forecast, false, peers.list(monotonicMillis.getAsLong()));
                 reported = forecast;
                 logged.clear();
                 neighbours.retire(retired.brokers);
@@ -158,6 +148,20 @@ public final class ReplicaReporter {
                 logger.error("cannot build this replica's report, so the verdict is UNKNOWN; retrying", e);
             }
         }
+    }
+
+    private Retirements send(Forecast forecast, boolean stopping, List<ReplicaReport.Peer> known) throws IOException {
+        return sink.reportMember(new ReplicaReport(
+                address.get(),
+                identity,
+                ++sequence,
+                stopping,
+                forecast,
+                replication.link(),
+                known,
+                stopping ? Collections.emptyList() : uncovered(forecast),
+                stopping ? Collections.emptyMap() : neighbours.next(),
+                coverage.settings()));
     }
 
     /** A failure must not cost the report, because exceptions have no influence on the verdict. */
@@ -186,17 +190,7 @@ public final class ReplicaReporter {
     void sayGoodbye() {
         if (reported != null) {
             try {
-                sink.reportMember(new ReplicaReport(
-                        address.get(),
-                        identity,
-                        ++sequence,
-                        true,
-                        reported,
-                        replication.link(),
-                        Collections.emptyList(),
-                        Collections.emptyList(),
-                        Collections.emptyMap(),
-                        coverage.settings()));
+                send(reported, true, Collections.emptyList());
             } catch (IOException e) {
                 logOnce(e);
             }
@@ -205,7 +199,7 @@ public final class ReplicaReporter {
 
     /** Warns only of what concerns this request alone. The replicator warns of an outage, and an older node is no fault. */
     private void logOnce(IOException failure) {
-        String kind = failure instanceof RejectedException ? ((RejectedException) failure).errorKind() : "";
+        String kind = failure instanceof RejectedException ? ((RejectedException) failure).errorKind : "";
         if (logged.add(kind)) {
             String message = "'tidemark brokers check' gets no reports from this replica: " + failure.getMessage();
             if (kind.equals("NO_SPACE") || kind.equals("INVALID_FIELD")) {

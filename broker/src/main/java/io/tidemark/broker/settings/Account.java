@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The account that signs the plug-in's requests. Immutable. */
 public final class Account {
-    private final String name;
+    public final String name;
     private final String secretKey;
     private final @Nullable SettingFile secretKeyFile;
 
@@ -31,10 +31,6 @@ public final class Account {
             throw values.invalid(Setting.ACCOUNT, name, "an account's name from the nodes' accounts file");
         }
         return new Account(name, values.text(Setting.SECRET_KEY), SettingFile.of(values, Setting.SECRET_KEY_FILE));
-    }
-
-    public String name() {
-        return name;
     }
 
     /** Returns the secret key. A key file is read again on each call, so that the key can be rotated. */

@@ -33,16 +33,33 @@ public final class PluginSettings {
     private static final Pattern HOST_PORT = Pattern.compile(
             "(?:([A-Za-z0-9._-]{1,255})|\\[([0-9A-Fa-f.:]{2,45}(?:%[A-Za-z0-9._-]{1,64})?)]):([0-9]{1,5})");
 
-    private final List<InetSocketAddress> servers;
+    /** The nodes' client addresses, unresolved; none if a setting of the connection is invalid. */
+    public final List<InetSocketAddress> servers;
+
     private final List<String> warnings = new ArrayList<>();
     private final List<String> invalid = new ArrayList<>();
-    private final boolean observes;
-    private final boolean strict;
-    private final int attachTimeoutMillis;
-    private final int requestTimeoutMillis;
-    private final int flushIntervalMillis;
-    private final @Nullable Account account;
-    private final @Nullable TlsSettings tls;
+
+    /** Whether the plug-in only publishes. Such a plug-in is never strict. */
+    public final boolean observes;
+
+    /** Whether the broker must load its offsets from Tidemark before it serves them. */
+    public final boolean strict;
+
+    /** How long a new master waits for Tidemark's offsets. */
+    public final int attachTimeoutMillis;
+
+    /** How long one request may take, including the connect and the TLS handshake. */
+    public final int requestTimeoutMillis;
+
+    /** How long offsets may wait after a forced flush of the log, before they force the next. */
+    public final int flushIntervalMillis;
+
+    /** The account, or null if requests are unsigned. */
+    public final @Nullable Account account;
+
+    /** The TLS settings, or null if TLS is off. */
+    public final @Nullable TlsSettings tls;
+
     private volatile int filesHash;
 
     private PluginSettings(SettingValues values) {
@@ -181,45 +198,5 @@ public final class PluginSettings {
     /** Returns a sentence for each misspelt name. None contains a secret. */
     public List<String> warnings() {
         return Collections.unmodifiableList(warnings);
-    }
-
-    /** Returns the nodes' client addresses, unresolved; none if a setting of the connection is invalid. */
-    public List<InetSocketAddress> servers() {
-        return servers;
-    }
-
-    /** Returns whether the broker must load its offsets from Tidemark before it serves them. */
-    public boolean strict() {
-        return strict;
-    }
-
-    /** Whether the plug-in only publishes. Such a plug-in is never strict. */
-    public boolean observes() {
-        return observes;
-    }
-
-    /** Returns how long a new master waits for Tidemark's offsets. */
-    public int attachTimeoutMillis() {
-        return attachTimeoutMillis;
-    }
-
-    /** Returns how long one request may take, including the connect and the TLS handshake. */
-    public int requestTimeoutMillis() {
-        return requestTimeoutMillis;
-    }
-
-    /** Returns how long offsets may wait after a forced flush of the log, before they force the next. */
-    public int flushIntervalMillis() {
-        return flushIntervalMillis;
-    }
-
-    /** Returns the account, or null if requests are unsigned. */
-    public @Nullable Account account() {
-        return account;
-    }
-
-    /** Returns the TLS settings, or null if TLS is off. */
-    public @Nullable TlsSettings tls() {
-        return tls;
     }
 }

@@ -22,7 +22,9 @@ public final class TlsSettings {
     private final @Nullable SettingFile trust;
     private final @Nullable SettingFile certificate;
     private final @Nullable SettingFile key;
-    private final boolean hostNameVerification;
+
+    /** Whether a node's certificate must be for the host that the plug-in connects to. */
+    public final boolean hostNameVerification;
 
     /** A hash of the files' content when they were last found usable, or 0. */
     private volatile int usableHash;
@@ -43,11 +45,6 @@ public final class TlsSettings {
         values.requireWith(Setting.TLS_KEY, Setting.TLS_CERTIFICATE);
         TlsSettings tls = new TlsSettings(values);
         return values.flag(Setting.TLS, tls.trust != null || tls.certificate != null) ? tls : null;
-    }
-
-    /** Returns whether a node's certificate must be for the host that the plug-in connects to. */
-    public boolean hostNameVerification() {
-        return hostNameVerification;
     }
 
     /** Checks the files, and returns a hash of their content. Parses them only if they have changed, because that takes milliseconds. */

@@ -33,7 +33,7 @@ final class AttachWait {
     AttachWait(Context context, boolean strict) {
         this.context = context;
         this.strict = strict;
-        this.over = !context.control.changesOffsets();
+        this.over = !context.control.changesOffsets;
         this.roleNanos = context.environment.nanos();
         this.checkedNanos = roleNanos;
         this.gate = new Gate(context.attachTimeoutNanos, gateMode(roleNanos));
@@ -51,7 +51,7 @@ final class AttachWait {
 
     void restart(Role next) {
         role = next;
-        over = role.equals(Role.SLAVE) || !context.control.changesOffsets();
+        over = role.equals(Role.SLAVE) || !context.control.changesOffsets;
         if (role.equals(Role.SLAVE)) {
             context.delivery.stopped();
         }

@@ -131,11 +131,7 @@ public final class Replicator {
     public @Nullable Long offsetToServe(String row, int queueId) {
         Term current = term;
         current.starting(row, queueId);
-        if (observes()) {
-            return null;
-        }
-        current.serving();
-        return current.served.get(row, queueId);
+        return observes() ? null : current.served.get(row, queueId);
     }
 
     /** Prepares a row for a POP request, which reads its offsets from the broker's table. */
@@ -489,7 +485,7 @@ public final class Replicator {
         boolean isSettled = state() == Status.State.ATTACHED && !context.store.record.ranUnmerged();
         // A start that ends before it has a role must not pass for one without the plug-in.
         if (started
-                || (context.store.record.source() == StoreRecord.Source.RECORDED
+                || (context.store.record.source == StoreRecord.Source.RECORDED
                         && context.store.broker.files().isLocked())) {
             context.store.record.update();
         }
@@ -506,7 +502,7 @@ public final class Replicator {
         term.saving();
         T rows = snapshot.get();
         // A broker that fails to start also rewrites its file, which must not make an operator's file the broker's.
-        if (started || context.store.record.source() == StoreRecord.Source.RECORDED) {
+        if (started || context.store.record.source == StoreRecord.Source.RECORDED) {
             context.store.record.announce(rows);
         }
         justSaved = true;

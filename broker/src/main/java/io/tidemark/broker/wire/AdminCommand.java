@@ -1,11 +1,8 @@
 package io.tidemark.broker.wire;
 
-import java.util.regex.Pattern;
-
 /** One command of an admin tool at the broker, as Tidemark's history shows it. It can take many requests. Immutable. */
 public final class AdminCommand {
     private static final int TEXT_LENGTH_MAX = 256;
-    private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
 
     /** The kinds of history event that a command can be. */
     public enum Kind {
@@ -29,14 +26,8 @@ public final class AdminCommand {
     /** Shortens the texts, and replaces the characters that Tidemark would reject. */
     public AdminCommand(Kind kind, String address, String reason, long operation) {
         this.kind = kind;
-        this.address = printable(address);
-        this.reason = printable(reason);
+        this.address = Texts.printable(address, TEXT_LENGTH_MAX);
+        this.reason = Texts.printable(reason, TEXT_LENGTH_MAX);
         this.operation = operation;
-    }
-
-    private static String printable(String text) {
-        return UNPRINTABLE
-                .matcher(text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX)))
-                .replaceAll("?");
     }
 }

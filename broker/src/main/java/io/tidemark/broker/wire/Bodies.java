@@ -16,17 +16,11 @@ final class Bodies {
     private Bodies() {}
 
     static byte[] encodeRows(List<Row> rows) {
-        ByteWriter out = new ByteWriter();
-        out.varint(VERSION);
-        out.varint(rows.size());
+        ByteWriter out = new ByteWriter().varint(VERSION).varint(rows.size());
         for (Row row : rows) {
-            out.text(row.key());
-            out.varint(row.replace() ? REPLACE : 0);
-            out.varint(row.size());
+            out.text(row.key()).varint(row.replace() ? REPLACE : 0).varint(row.size());
             for (int i = 0; i < row.size(); i++) {
-                out.varint(row.queueId(i));
-                out.varint(row.offset(i));
-                out.varint(0); // only responses mark held positions
+                out.varint(row.queueId(i)).varint(row.offset(i)).varint(0); // only responses mark held positions
             }
         }
         return out.toBytes();

@@ -12,23 +12,23 @@ final class ByteWriter {
     private int size;
 
     /** Writes a varint. Below 128, that is the same as a uint8. */
-    void varint(long value) {
+    ByteWriter varint(long value) {
         reserve(VARINT_BYTES_MAX);
         long rest = value;
         for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
             bytes[size++] = (byte) (rest | 0x80);
         }
         bytes[size++] = (byte) rest;
+        return this;
     }
 
-    void text(String text) {
+    ByteWriter text(String text) {
         byte[] utf8 = text.getBytes(UTF_8);
-        varint(utf8.length);
-        append(utf8, utf8.length);
+        return varint(utf8.length).append(utf8, utf8.length);
     }
 
-    void append(ByteWriter other) {
-        append(other.bytes, other.size);
+    ByteWriter append(ByteWriter other) {
+        return append(other.bytes, other.size);
     }
 
     int size() {
@@ -39,10 +39,11 @@ final class ByteWriter {
         return Arrays.copyOf(bytes, size);
     }
 
-    private void append(byte[] more, int length) {
+    private ByteWriter append(byte[] more, int length) {
         reserve(length);
         System.arraycopy(more, 0, bytes, size, length);
         size += length;
+        return this;
     }
 
     private void reserve(int more) {

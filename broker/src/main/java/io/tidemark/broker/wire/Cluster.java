@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -66,25 +65,21 @@ final class Cluster {
     private @Nullable Race<?> inFlight;
     private boolean closed;
 
-    /** {@link LeaderSearch} describes {@code question} and {@code isOwnCluster}. */
-    Cluster(
-            PluginSettings settings,
-            @Nullable ClusterGuard guard,
-            Supplier<Request> question,
-            Predicate<Response> isOwnCluster) {
+    /** {@link LeaderSearch} describes {@code question}. */
+    Cluster(PluginSettings settings, @Nullable ClusterGuard guard, Supplier<Request> question) {
         this.settings = settings;
         this.guard = guard;
-        firstServer = ThreadLocalRandom.current().nextInt(settings.servers().size());
+        firstServer = ThreadLocalRandom.current().nextInt(settings.servers.size());
         // A single name can stand for several nodes.
         boolean isAddress =
-                IP_ADDRESS.matcher(settings.servers().get(0).getHostString()).matches();
-        contenders = Math.max(isAddress ? 1 : 2, settings.servers().size());
-        search = new LeaderSearch(this::connection, question, isOwnCluster, System::nanoTime);
+                IP_ADDRESS.matcher(settings.servers.get(0).getHostString()).matches();
+        contenders = Math.max(isAddress ? 1 : 2, settings.servers.size());
+        search = new LeaderSearch(this::connection, question, System::nanoTime);
     }
 
     /** @param waitMillis how long the node may delay its response on purpose */
     <T> T call(Request request, int waitMillis, Decoder<T> decoder) throws IOException {
-        long timeoutMillis = (long) settings.requestTimeoutMillis() + waitMillis;
+        long timeoutMillis = (long) settings.requestTimeoutMillis + waitMillis;
         return exchange(request, timeoutMillis, timeoutMillis, decoder);
     }
 
@@ -92,10 +87,10 @@ final class Cluster {
     <T> T poll(Request request, int waitMillis, Decoder<T> decoder) throws IOException {
         // At a large site, the slaves that left a slow node would overload the next one, where each must list its rows
         // again.
-        int silenceMillis = pauseMillis > 0 ? settings.requestTimeoutMillis() : POLL_SILENCE_MILLIS;
+        int silenceMillis = pauseMillis > 0 ? settings.requestTimeoutMillis : POLL_SILENCE_MILLIS;
         return exchange(
                 request,
-                (long) settings.requestTimeoutMillis() + waitMillis,
+                (long) settings.requestTimeoutMillis + waitMillis,
                 (long) silenceMillis + waitMillis,
                 response -> {
                     pauseMillis = response.pauseMillis();
@@ -110,7 +105,7 @@ final class Cluster {
 
     /** Makes a small read, which further nodes get too while the current node is silent. */
     <T> T read(Supplier<Request> request, Decoder<T> decoder) throws IOException {
-        int timeoutMillis = settings.requestTimeoutMillis();
+        int timeoutMillis = settings.requestTimeoutMillis;
         Race.Attempt<Response> winner =
                 race(contenders, each -> each.send(request.get()), System.nanoTime(), timeoutMillis, timeoutMillis);
         T result = decode(winner, decoder);
@@ -125,7 +120,7 @@ final class Cluster {
         long startNanos = System.nanoTime();
         wasQuick = false;
         int timeoutMillis =
-                Math.min(settings.requestTimeoutMillis(), atLeader ? LEADER_TIMEOUT_MILLIS : Integer.MAX_VALUE);
+                Math.min(settings.requestTimeoutMillis, atLeader ? LEADER_TIMEOUT_MILLIS : Integer.MAX_VALUE);
         try {
             return exchange(request, timeoutMillis, timeoutMillis, response -> {
                 pauseMillis = response.pauseMillis();
@@ -158,7 +153,7 @@ final class Cluster {
         movedToLeader = false;
         if (!closed) {
             // A single name can stand for several nodes.
-            search.start(connectionsOpened, Math.max(2, settings.servers().size() - 1));
+            search.start(connectionsOpened, Math.max(2, settings.servers.size() - 1));
         }
     }
 
@@ -230,7 +225,7 @@ final class Cluster {
             stay = true;
             return result;
         } catch (RejectedException e) {
-            stay = !needsNewConnection(e.errorKind());
+            stay = !needsNewConnection(e.errorKind);
             throw e;
         } catch (ProtocolException e) {
             throw new IOException(winner.node.name() + ": " + e.getMessage(), e);
@@ -265,7 +260,7 @@ final class Cluster {
 
     /** Creates a connection. Consecutive numbers select the servers in turn. */
     private NodeSocket connection(int number) {
-        List<InetSocketAddress> servers = settings.servers();
+        List<InetSocketAddress> servers = settings.servers;
         InetSocketAddress server = servers.get((firstServer + number % servers.size()) % servers.size());
         return new NodeSocket(settings, server, number / servers.size(), guard);
     }

@@ -1,13 +1,10 @@
 package io.tidemark.broker.wire;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.tidemark.broker.settings.LineFile;
 import io.tidemark.broker.settings.PluginSettings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +32,7 @@ public final class ClusterGuard {
     private final PluginSettings settings;
     private final String brokerName;
     private final Predicate<String> isOwnAddress;
-    private final Path file;
+    private final LineFile file;
     private final Consumer<String> warnings;
     private final Set<String> listed;
 
@@ -64,10 +61,10 @@ public final class ClusterGuard {
         this.settings = settings;
         this.brokerName = brokerName;
         this.isOwnAddress = isOwnAddress;
-        this.file = file;
+        this.file = new LineFile(file, "the Tidemark cluster is chosen again", warnings);
         this.warnings = warnings;
-        listed = settings.servers().stream().map(NodeSocket::name).collect(Collectors.toSet());
-        choice = load();
+        listed = settings.servers.stream().map(NodeSocket::name).collect(Collectors.toSet());
+        choice = ClusterChoice.parse(String.join("", this.file.read(1)), listed);
         saved = choice.text();
     }
 
@@ -141,10 +138,9 @@ public final class ClusterGuard {
             found.stream()
                     .filter(vote -> !vote.node.clusterId.equals(next.clusterId))
                     .forEach(vote -> problems.add(whyUnused(vote.server, vote.node, next)));
-            try {
-                save(next.text());
-            } catch (IOException e) {
-                problems.add("cannot write " + file + ", so a restart chooses the Tidemark cluster again: " + e);
+            if (!next.text().equals(saved)) {
+                saved = next.text();
+                file.write(Collections.singleton(saved));
             }
             problems.stream().filter(problem -> !warned.contains(problem)).forEach(warnings);
             warned = problems;
@@ -186,24 +182,5 @@ public final class ClusterGuard {
         }
         return server + " is a node of another Tidemark cluster, with clusterId=" + node.clusterId + " instead of "
                 + choice.clusterId + ", and is not used; remove it from tidemarkServers";
-    }
-
-    private ClusterChoice load() {
-        try {
-            return Files.exists(file)
-                    ? ClusterChoice.parse(new String(Files.readAllBytes(file), UTF_8), listed)
-                    : ClusterChoice.NONE;
-        } catch (IOException e) {
-            warnings.accept("cannot read " + file + ", so the Tidemark cluster is chosen again: " + e);
-            return ClusterChoice.NONE;
-        }
-    }
-
-    private void save(String text) throws IOException {
-        if (!text.equals(saved)) {
-            Path written = Files.write(file.resolveSibling(file.getFileName() + ".tmp"), (text + "\n").getBytes(UTF_8));
-            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-            saved = text;
-        }
     }
 }

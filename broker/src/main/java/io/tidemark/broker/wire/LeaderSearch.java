@@ -4,7 +4,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,6 @@ final class LeaderSearch {
 
     private final IntFunction<NodeSocket> connect;
     private final Supplier<Request> question;
-    private final Predicate<Response> isOwnCluster;
     private final LongSupplier nanoTime;
     private long nextSearchNanos;
     private @Nullable Probe probe;
@@ -47,14 +45,9 @@ final class LeaderSearch {
     /**
      * @param connect creates the connection with a given number
      * @param question creates a request to which a follower responds with the field {@code follower}
-     * @param isOwnCluster whether a response comes from the cluster that gets the writes now
      */
-    LeaderSearch(
-            IntFunction<NodeSocket> connect,
-            Supplier<Request> question,
-            Predicate<Response> isOwnCluster,
-            LongSupplier nanoTime) {
-        this.isOwnCluster = isOwnCluster;
+    LeaderSearch(IntFunction<NodeSocket> connect, Supplier<Request> question, LongSupplier nanoTime) {
+
         this.connect = connect;
         this.question = question;
         this.nanoTime = nanoTime;
@@ -108,6 +101,6 @@ final class LeaderSearch {
     /** A node that fails is passed over. If the writes need that node later, they report its failure. */
     private boolean hasFoundLeader(Probe probe) {
         Response response = probe.response.exceptionally(failure -> null).getNow(null);
-        return response != null && !response.isFromFollower() && isOwnCluster.test(response);
+        return response != null && !response.isFromFollower();
     }
 }

@@ -150,9 +150,9 @@ final class NodeSocket {
     }
 
     private Response exchange(Session session, Request request) throws IOException {
-        Account account = settings.account();
+        Account account = settings.account;
         if (account != null) {
-            request.sign(account.name(), session.secretKey);
+            request.sign(account.name, session.secretKey);
         }
         session.out.write(request.encode(++opaque));
         try {
@@ -175,8 +175,8 @@ final class NodeSocket {
         socket.setTcpNoDelay(true);
         socket.connect(new InetSocketAddress(addresses[round % addresses.length], server.getPort()));
         reached = true;
-        TlsSettings tls = settings.tls();
-        Account account = settings.account();
+        TlsSettings tls = settings.tls;
+        Account account = settings.account;
         return new Session(tls == null ? socket : handshake(tls), account == null ? "" : account.readSecretKey());
     }
 
@@ -189,7 +189,7 @@ final class NodeSocket {
         parameters.setProtocols(Arrays.stream(secure.getSupportedProtocols())
                 .filter(protocol -> protocol.equals("TLSv1.3") || protocol.equals("TLSv1.2"))
                 .toArray(String[]::new));
-        if (tls.hostNameVerification()) {
+        if (tls.hostNameVerification) {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
         secure.setSSLParameters(parameters);

@@ -1,7 +1,10 @@
 package io.tidemark.broker.wire;
 
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,7 @@ public final class QueueReport {
 
     private static final int VERSION = 1;
     private static final int TRUNCATED = 1;
+    private static final char DETAILS_MARK = '@';
     private static final int REWOUND = 1;
     private static final int FILTERED = 2;
 
@@ -35,17 +39,39 @@ public final class QueueReport {
     private static final int FILTER_LENGTH_MAX = 255;
     private static final int CLIENT_BYTES_MAX = 2 * (2 + 3 * QueueClient.LENGTH_MAX);
 
-    private final ByteWriter topics = new ByteWriter();
-    private final ByteWriter rows = new ByteWriter();
-    private final ReportDetails details = new ReportDetails();
-    private int topicCount;
-    private int rowCount;
+    private final Section topics = new Section();
+    private final Section rows = new Section();
+
+    // The details.
+    private final Section readableTopics = new Section();
+    private final Section groups = new Section();
+    private final Section clients = new Section();
+    private final Section detailRows = new Section();
+    private final Section causes = new Section();
+    private final Section reads = new Section();
+    private final Section filters = new Section();
+    private final List<Section> details =
+            Arrays.asList(readableTopics, groups, clients, detailRows, causes, reads, filters);
+
+    /** Counted from 1. */
+    private final Map<QueueClient, Integer> clientNumbers = new HashMap<>();
 
     /** The details count as a topic. */
     private int elements = 1;
 
     private boolean detailsTruncated;
     private boolean truncated;
+
+    /** A list of named elements. */
+    private static final class Section {
+        final ByteWriter out = new ByteWriter();
+        int count;
+
+        ByteWriter add(String name) {
+            count++;
+            return out.text(name);
+        }
+    }
 
     /**
      * Starts a topic, whose queues must follow in ascending order. Returns false if the topic does not fit. Topics may
@@ -60,18 +86,14 @@ public final class QueueReport {
             return false;
         }
         if (hasUnreadable) {
-            details.readable(name, readable);
+            readableTopics.add(name).varint(readable);
         }
-        topicCount++;
-        topics.text(name);
-        topics.varint(queues);
+        topics.add(name).varint(queues);
         return true;
     }
 
     public void queue(int queueId, long start, long end) {
-        topics.varint(queueId);
-        topics.varint(start);
-        topics.varint(end);
+        topics.out.varint(queueId).varint(start).varint(end);
     }
 
     /** Starts a row, whose backlogs must follow in ascending order. Returns false if the row does not fit. */
@@ -80,33 +102,23 @@ public final class QueueReport {
             truncated = true;
             return false;
         }
-        rowCount++;
-        rows.text(key);
-        rows.varint(activeMillis + 1);
-        rows.varint(backlogs);
+        rows.add(key).varint(activeMillis + 1).varint(backlogs);
         return true;
     }
 
     /** Starts a backlog, which {@link #progress} must complete. */
     public void backlog(int queueId, long offset, boolean rewound, boolean filtered) {
-        rows.varint(queueId);
-        rows.varint(offset);
-        rows.varint((rewound ? REWOUND : 0) | (filtered ? FILTERED : 0));
+        rows.out.varint(queueId).varint(offset).varint((rewound ? REWOUND : 0) | (filtered ? FILTERED : 0));
     }
 
     public void progress(long ageMillis, long waitingMillis, long earlierLag, long consumed) {
-        rows.varint(ageMillis + 1);
-        rows.varint(waitingMillis);
-        rows.varint(earlierLag);
-        rows.varint(consumed);
+        rows.out.varint(ageMillis + 1).varint(waitingMillis).varint(earlierLag).varint(consumed);
     }
 
     /** Adds a group's figures if they fit. {@code consumers} may be {@link #NONE}. */
     public void group(String name, long consumers, long deadLetters, long deadLettersPerMinute) {
-        if (reserve(name.length(), 0, 0, 1)) {
-            details.group(name, consumers, deadLetters, deadLettersPerMinute);
-        } else {
-            detailsTruncated = true;
+        if (reserveDetail(name, 0, 0)) {
+            groups.add(name).varint(consumers + 1).varint(deadLetters).varint(deadLettersPerMinute);
         }
     }
 
@@ -119,49 +131,49 @@ public final class QueueReport {
             return false;
         }
         elements += 1 + positions;
-        details.row(key, positions);
+        detailRows.add(key).varint(positions);
         return true;
     }
 
     public void detail(int queueId, long expired, @Nullable QueueClient client) {
-        details.position(queueId, expired, client);
+        if (client != null && clientNumbers.putIfAbsent(client, clients.count + 1) == null) {
+            clients.add(client.id).text(client.address);
+        }
+        detailRows.out.varint(queueId).varint(expired).varint(clientNumbers.getOrDefault(client, 0));
     }
 
     /** Adds the causes of a row's queues if they fit. */
     public void causes(String key, SortedMap<Integer, QueueCause> byQueueId) {
-        if (reserve(key.length(), byQueueId.size(), CAUSE_BYTES_MAX, 1)) {
-            details.causes(key, byQueueId);
-        } else {
-            detailsTruncated = true;
+        if (reserveDetail(key, byQueueId.size(), CAUSE_BYTES_MAX)) {
+            causes.add(key).varint(byQueueId.size());
+            byQueueId.forEach((queueId, cause) -> causes.out.varint(queueId).varint(cause.code));
         }
     }
 
     /** Starts a row's {@link #read}s, which must follow in ascending order. Returns false if they do not fit. */
     public boolean rowReads(String key, int queues) {
-        boolean fits = reserve(key.length(), queues, READ_BYTES_MAX, 1);
+        boolean fits = reserveDetail(key, queues, READ_BYTES_MAX);
         if (fits) {
-            details.rowReads(key, queues);
+            reads.add(key).varint(queues);
         }
-        detailsTruncated |= !fits;
         return fits;
     }
 
     /** Adds a queue whose consumer has pulled the messages before an offset. */
     public void read(int queueId, long pulled, ReadAhead meaning) {
-        details.read(queueId, pulled, meaning);
+        reads.out.varint(queueId).varint(pulled).varint(meaning.code);
     }
 
     /** Adds the first of the different filters with which a row's consumers subscribe, shortened, if they fit. */
-    public void filters(String key, Collection<String> filters) {
-        List<String> first = filters.stream()
+    public void filters(String key, Collection<String> texts) {
+        List<String> first = texts.stream()
                 .limit(FILTERS_MAX)
                 .map(text ->
                         text.length() <= FILTER_LENGTH_MAX ? text : text.substring(0, FILTER_LENGTH_MAX - 3) + "...")
                 .collect(Collectors.toList());
-        if (reserve(key.length(), first.size(), 2 + 3 * FILTER_LENGTH_MAX, 1)) {
-            details.filters(key, first);
-        } else {
-            detailsTruncated = true;
+        if (reserveDetail(key, first.size(), 2 + 3 * FILTER_LENGTH_MAX)) {
+            filters.add(key).varint(first.size());
+            first.forEach(filters.out::text);
         }
     }
 
@@ -170,16 +182,22 @@ public final class QueueReport {
         return truncated || detailsTruncated;
     }
 
+    /** The details are the name of a topic without queues, which older nodes accept and ignore. */
     public byte[] encode() {
-        ByteWriter out = new ByteWriter();
-        out.varint(VERSION);
-        out.varint(truncated ? TRUNCATED : 0);
-        out.varint(topicCount + 1);
-        details.writeTo(out, detailsTruncated);
-        out.append(topics);
-        out.varint(rowCount);
-        out.append(rows);
-        return out.toBytes();
+        ByteWriter name = new ByteWriter().varint(DETAILS_MARK).varint(detailsTruncated ? TRUNCATED : 0);
+        Section last = reads.count + filters.count > 0 ? filters : causes.count > 0 ? causes : detailRows;
+        for (Section section : details.subList(0, details.indexOf(last) + 1)) {
+            name.varint(section.count).append(section.out);
+        }
+        ByteWriter out = new ByteWriter().varint(VERSION).varint(truncated ? TRUNCATED : 0);
+        out.varint(topics.count + 1).varint(name.size()).append(name).varint(0);
+        return out.append(topics.out).varint(rows.count).append(rows.out).toBytes();
+    }
+
+    private boolean reserveDetail(String name, int count, int bytesEach) {
+        boolean fits = reserve(name.length(), count, bytesEach, 1);
+        detailsTruncated |= !fits;
+        return fits;
     }
 
     private boolean reserve(int nameLength, int count, int bytesEach, int divisor) {
@@ -191,7 +209,10 @@ public final class QueueReport {
     /** Whether a named element fits, with four numbers of its own and so many further elements and bytes. */
     private boolean fits(int nameLength, int count, long moreBytes, int divisor) {
         long bytes = 3L * nameLength + 4 * ByteWriter.VARINT_BYTES_MAX + moreBytes;
-        return topics.size() + rows.size() + details.size() + bytes <= BYTES_MAX / divisor
-                && elements + details.clients() + 1 + count <= ELEMENTS_MAX / divisor;
+        for (Section section : details) {
+            bytes += section.out.size();
+        }
+        return topics.out.size() + rows.out.size() + bytes <= BYTES_MAX / divisor
+                && elements + clients.count + 1 + count <= ELEMENTS_MAX / divisor;
     }
 }

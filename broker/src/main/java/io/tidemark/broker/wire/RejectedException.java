@@ -6,8 +6,11 @@ import java.io.IOException;
 public final class RejectedException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final String errorKind;
-    private final long postponedMillis;
+    /** The response's {@code errorKind}, as listed in docs/reference/protocol.md. */
+    public final String errorKind;
+
+    /** For how long a busy node has postponed a write that may wait; 0 for any other rejection. */
+    public final long postponedMillis;
 
     public RejectedException(String errorKind, String remark) {
         this(errorKind, remark, 0);
@@ -17,16 +20,6 @@ public final class RejectedException extends IOException {
         super(errorKind + ": " + remark);
         this.errorKind = errorKind;
         this.postponedMillis = postponedMillis;
-    }
-
-    /** Returns for how long a busy node has postponed a write that may wait; 0 for any other rejection. */
-    public long postponedMillis() {
-        return postponedMillis;
-    }
-
-    /** Returns the response's {@code errorKind}, as listed in docs/reference/protocol.md. */
-    public String errorKind() {
-        return errorKind;
     }
 
     /** Returns whether the same request can succeed later without an operator's help. */

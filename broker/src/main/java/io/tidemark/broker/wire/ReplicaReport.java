@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /** One member's report, as described in docs/internals/verdict-protocol.md. Immutable. */
 public final class ReplicaReport {
@@ -16,15 +15,12 @@ public final class ReplicaReport {
 
     private static final int VERSION = 1;
     private static final int NAME_LENGTH_MAX = 255;
-    private static final int SENTENCE_LENGTH_MAX = 1_000;
 
     /** The characters of the groups in one list. With this, the largest report stays below a node's 16 KiB. */
     private static final int GROUP_CHARACTERS_MAX = 400;
 
     /** A larger report has no room for the top groups and the neighbours. */
     private static final int BYTES_BEFORE_EXTRAS_MAX = 12 << 10;
-
-    private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
 
     /** What stays the same while a process runs. */
     public static final class Identity {
@@ -76,30 +72,20 @@ public final class ReplicaReport {
             Map<String, Boolean> neighbours,
             List<String> settings) {
         out.varint(VERSION);
-        name(address);
-        out.varint(identity.session);
-        out.varint(sequence);
-        out.varint(stopping ? 1 : 0);
+        name(address).varint(identity.session).varint(sequence).varint(stopping ? 1 : 0);
         name(identity.mode);
         name(identity.pluginVersion);
         name(identity.rocketMqVersion);
         write(forecast);
         name(link);
-        list(peers, peer -> {
-            name(peer.link);
-            out.varint(peer.connected ? 1 : 0);
-            out.varint(peer.sinceMillis);
-        });
+        list(peers, peer -> name(peer.link).varint(peer.connected ? 1 : 0).varint(peer.sinceMillis));
         out.varint(uncovered.size() + 1);
         uncovered.forEach(this::write);
         RepeatCount repeats = forecast.repeats;
         if (out.size() <= BYTES_BEFORE_EXTRAS_MAX) {
             writeTopGroups(repeats == null ? Collections.emptyMap() : repeats.byGroup);
             out.varint(neighbours.size());
-            neighbours.forEach((broker, isRetired) -> {
-                name(broker);
-                out.varint(isRetired ? 1 : 0);
-            });
+            neighbours.forEach((broker, isRetired) -> name(broker).varint(isRetired ? 1 : 0));
             out.varint(repeats == null ? 0 : repeats.runningWithout);
             out.varint(repeats == null ? 0 : repeats.runningWith);
             list(settings, this::name);
@@ -109,10 +95,7 @@ public final class ReplicaReport {
     private void writeTopGroups(Map<String, Long> repeats) {
         List<String> groups = new ArrayList<>(repeats.keySet());
         groups.sort(Comparator.comparingLong(group -> -repeats.getOrDefault(group, 0L)));
-        list(first(groups), group -> {
-            name(group);
-            out.varint(repeats.getOrDefault(group, 0L));
-        });
+        list(first(groups), group -> name(group).varint(repeats.getOrDefault(group, 0L)));
     }
 
     /** Returns the first groups, as many as have {@link #GROUP_CHARACTERS_MAX} together. */
@@ -139,8 +122,8 @@ public final class ReplicaReport {
                         ? 0
                         : forecast.outcome == Forecast.Outcome.UNPROTECTED ? 1 : 2);
         name(forecast.kind);
-        text(forecast.cause, SENTENCE_LENGTH_MAX);
-        text(forecast.remedy, SENTENCE_LENGTH_MAX);
+        sentence(forecast.cause);
+        sentence(forecast.remedy);
         name(forecast.role);
         out.varint(forecast.token);
         out.varint(Math.max(0, forecast.behindMillis + 1));
@@ -151,8 +134,8 @@ public final class ReplicaReport {
 
     private void write(Uncovered uncovered) {
         name(uncovered.kind);
-        text(uncovered.description, SENTENCE_LENGTH_MAX);
-        text(uncovered.remedy, SENTENCE_LENGTH_MAX);
+        sentence(uncovered.description);
+        sentence(uncovered.remedy);
         list(first(uncovered.groups), this::name);
         out.varint(uncovered.groups.size());
         out.varint(Math.max(0, uncovered.repeats + 1));
@@ -164,13 +147,11 @@ public final class ReplicaReport {
         elements.subList(0, count).forEach(writer);
     }
 
-    private void name(String name) {
-        text(name, NAME_LENGTH_MAX);
+    private ByteWriter name(String name) {
+        return out.text(Texts.printable(name, NAME_LENGTH_MAX));
     }
 
-    private void text(String text, int lengthMax) {
-        out.text(UNPRINTABLE
-                .matcher(text.substring(0, Math.min(text.length(), lengthMax)))
-                .replaceAll("?"));
+    private void sentence(String text) {
+        out.text(Texts.printable(text, Texts.SENTENCE_LENGTH_MAX));
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.Map;
@@ -76,19 +77,18 @@ final class Request {
             out.write(value);
         }
         int headerBytes = FIXED_HEADER_BYTES + extFields.size();
-        ByteArrayOutputStream frame = new ByteArrayOutputStream(8 + headerBytes + body.length);
-        out = new DataOutputStream(frame);
-        out.writeInt(4 + headerBytes + body.length);
-        out.writeInt(BINARY_HEADER << 24 | headerBytes);
-        out.writeShort(code);
-        out.writeByte(LANGUAGE_JAVA);
-        out.writeShort(VERSION);
-        out.writeInt(opaque);
-        out.writeInt(0); // flag
-        out.writeInt(0); // length of the remark
-        out.writeInt(extFields.size());
-        extFields.writeTo(out);
-        out.write(body);
-        return frame.toByteArray();
+        return ByteBuffer.allocate(8 + headerBytes + body.length)
+                .putInt(4 + headerBytes + body.length)
+                .putInt(BINARY_HEADER << 24 | headerBytes)
+                .putShort((short) code)
+                .put((byte) LANGUAGE_JAVA)
+                .putShort((short) VERSION)
+                .putInt(opaque)
+                .putInt(0) // flag
+                .putInt(0) // length of the remark
+                .putInt(extFields.size())
+                .put(extFields.toByteArray())
+                .put(body)
+                .array();
     }
 }

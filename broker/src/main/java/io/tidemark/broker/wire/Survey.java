@@ -39,9 +39,9 @@ final class Survey {
     }
 
     synchronized List<Vote> run() throws InterruptedException {
-        endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.requestTimeoutMillis());
+        endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.requestTimeoutMillis);
         try {
-            settings.servers().forEach(server -> start(server, 0));
+            settings.servers.forEach(server -> start(server, 0));
             while (pending > 0 && endNanos - System.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
             }

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +33,6 @@ public final class TidemarkConnection implements Tidemark, ReplicaSink {
     private final String brokerName;
     private final boolean observing;
 
-    /** The session of the claim that was read last. It is random, so no other cluster has a claim with it. */
-    private String claimSession = "";
-
     /** The cluster that sent the feed's last page, or "". */
     private String followedCluster = "";
 
@@ -48,12 +44,8 @@ public final class TidemarkConnection implements Tidemark, ReplicaSink {
     /** @param guard shared by all connections of the broker */
     public TidemarkConnection(PluginSettings settings, String brokerName, @Nullable ClusterGuard guard) {
         this.brokerName = brokerName;
-        this.cluster = new Cluster(
-                settings,
-                guard,
-                () -> request(DESCRIBE_CLAIM),
-                response -> response.optionalText("session").equals(claimSession));
-        this.observing = settings.observes();
+        this.cluster = new Cluster(settings, guard, () -> request(DESCRIBE_CLAIM));
+        this.observing = settings.observes;
     }
 
     @Override
@@ -63,10 +55,7 @@ public final class TidemarkConnection implements Tidemark, ReplicaSink {
 
     @Override
     public Claim describeClaim() throws IOException {
-        return cluster.read(() -> request(DESCRIBE_CLAIM), response -> {
-            claimSession = response.optionalText("session");
-            return decodeClaim(response);
-        });
+        return cluster.read(() -> request(DESCRIBE_CLAIM), TidemarkConnection::decodeClaim);
     }
 
     @Override
@@ -92,14 +81,14 @@ public final class TidemarkConnection implements Tidemark, ReplicaSink {
                 .fieldIf(!write.lineage.isEmpty(), "lineage", write.lineage)
                 .fieldIf(observing, "observing", true)
                 .fieldIf(write.mayWait, "mayWait", true);
-        AdminCommand command = write.command;
-        if (command != null) {
+        if (write instanceof Write.ByAdmin) {
+            Write.ByAdmin change = (Write.ByAdmin) write;
             // These are fields, and not a part of the body, so that older nodes ignore them.
-            request.field("kind", command.kind.name().toLowerCase(Locale.ROOT))
-                    .field("address", command.address)
-                    .field("reason", command.reason)
-                    .field("operation", command.operation)
-                    .field("previous", Base64.getEncoder().encodeToString(Bodies.encodeRows(write.previous)));
+            request.field("kind", Texts.label(change.command.kind))
+                    .field("address", change.command.address)
+                    .field("reason", change.command.reason)
+                    .field("operation", change.command.operation)
+                    .field("previous", Base64.getEncoder().encodeToString(Bodies.encodeRows(change.previous)));
         }
         return send(request, write.rows);
     }

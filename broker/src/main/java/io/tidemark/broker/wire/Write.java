@@ -1,11 +1,9 @@
 package io.tidemark.broker.wire;
 
-import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** One atomic write by a broker's master. */
-public final class Write {
+public class Write {
     /** Token of the writer's claim. */
     public final long token;
 
@@ -32,25 +30,6 @@ public final class Write {
     /** Whether the node may delay the write by a few milliseconds, to replicate it with those of other brokers. */
     public final boolean mayWait;
 
-    /** The admin tool's command that set the rows; null for ordinary commits. */
-    public final @Nullable AdminCommand command;
-
-    /** The broker's offsets just before {@link #command} changed them. */
-    public final List<Row> previous;
-
-    /** Creates a write that may not wait. */
-    public Write(
-            long token,
-            long sequence,
-            long seen,
-            long logPosition,
-            long mark,
-            long skipped,
-            String lineage,
-            List<Row> rows) {
-        this(token, sequence, seen, logPosition, mark, skipped, lineage, rows, false);
-    }
-
     public Write(
             long token,
             long sequence,
@@ -70,22 +49,19 @@ public final class Write {
         this.skipped = skipped;
         this.lineage = lineage;
         this.rows = rows;
-        this.command = null;
-        this.previous = Collections.emptyList();
     }
 
-    /** Creates a write of an admin tool's change, which may not wait. */
-    public Write(Write write, AdminCommand command, List<Row> previous) {
-        this.mayWait = false;
-        this.token = write.token;
-        this.sequence = write.sequence;
-        this.seen = write.seen;
-        this.logPosition = write.logPosition;
-        this.mark = write.mark;
-        this.skipped = write.skipped;
-        this.lineage = write.lineage;
-        this.rows = write.rows;
-        this.command = command;
-        this.previous = previous;
+    /** The write of an admin tool's change, which may not wait. */
+    public static final class ByAdmin extends Write {
+        public final AdminCommand command;
+
+        /** The broker's offsets just before the command changed them. */
+        public final List<Row> previous;
+
+        public ByAdmin(Write of, AdminCommand command, List<Row> previous) {
+            super(of.token, of.sequence, of.seen, of.logPosition, of.mark, of.skipped, of.lineage, of.rows, false);
+            this.command = command;
+            this.previous = previous;
+        }
     }
 }

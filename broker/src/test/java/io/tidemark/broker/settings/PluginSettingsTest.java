@@ -60,9 +60,9 @@ class PluginSettingsTest {
                 "tidemarkAccount=brokers # ours",
                 "tidemarkSecretKey=#a#b # rotated");
 
-        assertThat(settings.servers()).containsExactly(createUnresolved("n1", 1));
-        assertThat(settings.strict()).isTrue();
-        assertThat(requireNonNull(settings.account()).readSecretKey()).isEqualTo("#a#b");
+        assertThat(settings.servers).containsExactly(createUnresolved("n1", 1));
+        assertThat(settings.strict).isTrue();
+        assertThat(requireNonNull(settings.account).readSecretKey()).isEqualTo("#a#b");
     }
 
     @ParameterizedTest
@@ -72,19 +72,19 @@ class PluginSettingsTest {
 
         PluginSettings settings = load(SERVERS, "tidemarkAccount=brokers", "tidemarkSecretKeyFile=" + file + comment);
 
-        assertThat(requireNonNull(settings.account()).readSecretKey()).isEqualTo("s");
+        assertThat(requireNonNull(settings.account).readSecretKey()).isEqualTo("s");
     }
 
     @Test
     void hasDefaults() throws IOException {
         PluginSettings settings = load(SERVERS);
 
-        assertThat(settings.strict()).isFalse();
-        assertThat(settings.attachTimeoutMillis()).isEqualTo(2_000);
-        assertThat(settings.requestTimeoutMillis()).isEqualTo(3_000);
-        assertThat(settings.flushIntervalMillis()).isEqualTo(250);
-        assertThat(settings.account()).isNull();
-        assertThat(settings.tls()).isNull();
+        assertThat(settings.strict).isFalse();
+        assertThat(settings.attachTimeoutMillis).isEqualTo(2_000);
+        assertThat(settings.requestTimeoutMillis).isEqualTo(3_000);
+        assertThat(settings.flushIntervalMillis).isEqualTo(250);
+        assertThat(settings.account).isNull();
+        assertThat(settings.tls).isNull();
     }
 
     @Test
@@ -93,34 +93,34 @@ class PluginSettingsTest {
                 properties(SERVERS, "tidemarkStrict=TRUE ", "tidemarkAttachTimeoutMillis=1"),
                 properties("tidemark.servers=n2:1", "tidemark.attachTimeoutMillis=2", "tidemark.other=3")));
 
-        assertThat(settings.servers()).containsExactly(createUnresolved("n2", 1));
-        assertThat(settings.attachTimeoutMillis()).isEqualTo(2);
-        assertThat(settings.strict()).isTrue();
+        assertThat(settings.servers).containsExactly(createUnresolved("n2", 1));
+        assertThat(settings.attachTimeoutMillis).isEqualTo(2);
+        assertThat(settings.strict).isTrue();
     }
 
     @Test
     void anObserverIsNeverStrict() throws IOException {
         PluginSettings settings = load(SERVERS, "tidemarkMode= \"Observe\"", "tidemarkStrict=true");
 
-        assertThat(settings.observes()).isTrue();
-        assertThat(settings.strict()).isFalse();
-        assertThat(load(SERVERS, "tidemarkMode=full").observes()).isFalse();
+        assertThat(settings.observes).isTrue();
+        assertThat(settings.strict).isFalse();
+        assertThat(load(SERVERS, "tidemarkMode=full").observes).isFalse();
     }
 
     @Test
     void anInvalidModeObservesAndAnInvalidDurationKeepsItsDefault() throws IOException {
         PluginSettings settings = load(SERVERS, "tidemarkMode=ful", "tidemarkAttachTimeoutMillis=5s");
 
-        assertThat(settings.observes()).isTrue();
-        assertThat(settings.attachTimeoutMillis()).isEqualTo(2_000);
-        assertThat(settings.servers()).hasSize(1);
+        assertThat(settings.observes).isTrue();
+        assertThat(settings.attachTimeoutMillis).isEqualTo(2_000);
+        assertThat(settings.servers).hasSize(1);
         assertThat(settings.problem()).contains("'ful'", "'5s'");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tidemarkTls=yes", "tidemarkTlsKey=broker.key", "tidemarkAccount=brokers"})
     void anInvalidAccountOrTlsSettingLeavesNoServerToConnectTo(String line) throws IOException {
-        assertThat(load(SERVERS, line).servers()).isEmpty();
+        assertThat(load(SERVERS, line).servers).isEmpty();
     }
 
     @Test
@@ -148,7 +148,7 @@ class PluginSettingsTest {
                 "n_1:1,[::1]:2,n_1:1"
             })
     void readsServersAsPeopleWriteThem(String text) throws IOException {
-        assertThat(load("tidemarkServers=" + text).servers())
+        assertThat(load("tidemarkServers=" + text).servers)
                 .containsExactly(createUnresolved("n_1", 1), createUnresolved("::1", 2));
     }
 
@@ -190,18 +190,18 @@ class PluginSettingsTest {
         PluginSettings settings = load(SERVERS, written + "=x");
 
         assertThat(settings.warnings()).containsExactly(written + " is not a setting; did you mean " + nearest + "?");
-        assertThat(settings.observes()).isFalse();
+        assertThat(settings.observes).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tidmarkMode=observe", "tidemarkMod=full", "tidemark.mode=observe", "tidemarkObserve=true"})
     void aMisspeltModeObservesUnlessTheModeIsSetToo(String line) throws IOException {
-        assertThat(load(SERVERS, line).observes()).isTrue();
+        assertThat(load(SERVERS, line).observes).isTrue();
         assertThat(load(SERVERS, line).warnings())
                 .singleElement()
                 .asString()
                 .contains("tidemarkMode? The plug-in only observes");
-        assertThat(load(SERVERS, line, "tidemarkMode=full").observes()).isFalse();
+        assertThat(load(SERVERS, line, "tidemarkMode=full").observes).isFalse();
     }
 
     @Test
@@ -214,9 +214,9 @@ class PluginSettingsTest {
 
     @Test
     void turnsTlsOffOnlyIfAskedTo() throws IOException {
-        assertThat(requireNonNull(load(SERVERS, "tidemarkTls=true").tls()).hostNameVerification())
+        assertThat(requireNonNull(load(SERVERS, "tidemarkTls=true").tls).hostNameVerification)
                 .isTrue();
-        assertThat(load(SERVERS, "tidemarkTls=false", "tidemarkTlsTrust=ca.crt").tls())
+        assertThat(load(SERVERS, "tidemarkTls=false", "tidemarkTlsTrust=ca.crt").tls)
                 .isNull();
     }
 
@@ -270,7 +270,7 @@ class PluginSettingsTest {
     }
 
     private static String secretKey(PluginSettings settings) throws IOException {
-        return requireNonNull(settings.account()).readSecretKey();
+        return requireNonNull(settings.account).readSecretKey();
     }
 
     private static PluginSettings load(String... lines) throws IOException {

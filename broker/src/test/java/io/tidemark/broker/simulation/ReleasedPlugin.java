@@ -66,7 +66,7 @@ final class ReleasedPlugin {
             Tables.put(broker.tables.own, new Position(MARK.topic(), MARK.group(), 1), 1);
             broker.store.flushed = broker.store.readable;
             long end = broker.log().end();
-            tidemark.write(new Write(claim.token, sequence, stored.revision, end, mark(), 0, "", rows(stored)));
+            tidemark.write(new Write(claim.token, sequence, stored.revision, end, mark(), 0, "", rows(stored), false));
             return true;
         } catch (IOException e) {
             return false;

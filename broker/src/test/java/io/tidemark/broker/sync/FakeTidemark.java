@@ -152,8 +152,8 @@ public final class FakeTidemark {
     }
 
     private List<String> eventsOf(Write write) {
-        if (write.command != null) {
-            return List.of(write.command.kind + " " + write.previous + " to " + write.rows);
+        if (write instanceof Write.ByAdmin change) {
+            return List.of(change.command.kind + " " + change.previous + " to " + write.rows);
         }
         return write.rows.stream()
                 .filter(this::deletesOrRewinds)
@@ -241,10 +241,10 @@ public final class FakeTidemark {
             if (late != null) {
                 deliver(late);
             }
-            if (write.command != null && rejectsAdminChanges) {
+            if (write instanceof Write.ByAdmin && rejectsAdminChanges) {
                 throw new RejectedException("INVALID_FIELD", "kind");
             }
-            if (write.command != null && (delaysWrite || losesResponse)) {
+            if (write instanceof Write.ByAdmin && (delaysWrite || losesResponse)) {
                 if (delaysWrite) {
                     delayed = write;
                 } else {

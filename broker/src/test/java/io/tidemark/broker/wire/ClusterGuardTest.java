@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.core.protocol.ClaimResponseHeader;
+import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.RequestCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -107,6 +109,36 @@ class ClusterGuardTest {
 
         assertThat(noted).hasSize(15).containsOnly("A");
         assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void theSearchForTheLeaderPassesOverThatOfAnotherCluster() throws IOException {
+        startNodes("A", "A", "F");
+        for (MockNode follower : nodes.subList(0, 2)) {
+            var asLeader = follower.script;
+            ExtFields fields = ExtFields.builder()
+                    .add("token", 0)
+                    .addFlag("follower", true)
+                    .build();
+            follower.script = request -> request.code() == RequestCode.NODE_STATUS
+                    ? asLeader.apply(request)
+                    : RemotingFrameCodec.encode(RemotingCommand.response(request, 0, null, fields, new byte[] {1, 0}));
+        }
+        List<Integer> foreignCodes = new CopyOnWriteArrayList<>();
+        nodes.get(2).script = nodes.get(2).script.compose(request -> {
+            foreignCodes.add(request.code());
+            return request;
+        });
+        try (Tidemark tidemark = startBroker().get()) {
+            tidemark.note("kind", "text", true);
+            awaitSurvey();
+            foreignCodes.clear();
+            await().during(Duration.ofMillis(300))
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> tidemark.advance(1, 1, List.of()).isEmpty() && !foreignCodes.isEmpty());
+        }
+
+        assertThat(foreignCodes).doesNotContain(RequestCode.ADVANCE_BROKER_OFFSETS);
     }
 
     private void startNodes(String... clusters) throws IOException {

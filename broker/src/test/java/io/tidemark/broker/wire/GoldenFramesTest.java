@@ -35,7 +35,8 @@ class GoldenFramesTest {
                     new Row("orders@billing", false, new int[] {0, 300, 70_000}, new long[] {100, 5_000_000_000L, 1}),
                     new Row("orders@audit", true, new int[] {1}, new long[] {7}),
                     new Row("old@billing", true, new int[0], new long[0]),
-                    new Row("caf\u00e9@billing", false, new int[] {0}, new long[] {1})));
+                    new Row("caf\u00e9@billing", false, new int[] {0}, new long[] {1})),
+            false);
 
     private final MockNode node;
     private final Tidemark tidemark;

@@ -25,7 +25,6 @@ class LeaderSearchTest {
     private final Tidemark tidemark;
     private volatile int leader = NOBODY;
     private volatile int silent = NOBODY;
-    private volatile int foreign = NOBODY;
     private volatile int writtenTo;
 
     LeaderSearchTest() throws IOException {
@@ -45,8 +44,7 @@ class LeaderSearchTest {
         }
         ExtFields fields = ExtFields.builder()
                 .add("token", 0)
-                .add("session", node == foreign ? 8 : 7)
-                .addFlag("follower", node != leader && node != foreign)
+                .addFlag("follower", node != leader)
                 .build();
         return node == silent
                 ? new byte[0]
@@ -68,18 +66,6 @@ class LeaderSearchTest {
 
         leader = (first + 1) % 3;
         awaitWritesTo(leader);
-    }
-
-    @Test
-    void theLeaderOfAnotherClusterIsPassedOver() throws IOException {
-        int first = startAtAFollower(2);
-        foreign = (first + 1) % 3;
-
-        await().atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> write() != first);
-
-        assertThat(writtenTo).isEqualTo(leader);
     }
 
     @Test
@@ -148,7 +134,7 @@ class LeaderSearchTest {
 
     /** Returns the node that received the write. */
     private int write() throws IOException {
-        tidemark.write(new Write(1, 1, 0, 0, 0, 0, "", List.of()));
+        tidemark.write(new Write(1, 1, 0, 0, 0, 0, "", List.of(), false));
         return writtenTo;
     }
 }

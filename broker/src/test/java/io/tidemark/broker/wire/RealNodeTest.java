@@ -44,7 +44,7 @@ class RealNodeTest {
             await().atMost(ClusterNode.PATIENCE)
                     .untilAsserted(() -> assertThatExceptionOfType(RejectedException.class)
                             .isThrownBy(tidemark::describeClaim)
-                            .matches(e -> e.errorKind().equals("NO_PERMISSION")));
+                            .matches(e -> e.errorKind.equals("NO_PERMISSION")));
             Files.writeString(secret, "secret-key-of-the-brokers\n");
             await().atMost(ClusterNode.PATIENCE)
                     .ignoreExceptionsMatching(RealNodeTest::isStarting)
@@ -55,7 +55,15 @@ class RealNodeTest {
             FeedPage start = tidemark.follow(FeedPage.NO_REVISION, 10_000);
             assertThat(start.relist).isTrue();
             Write write = new Write(
-                    token, 1, token, 500, 7, 0, "1 log=a:b,", List.of(row("orders@billing", 10), row("a b@c", 1)));
+                    token,
+                    1,
+                    token,
+                    500,
+                    7,
+                    0,
+                    "1 log=a:b,",
+                    List.of(row("orders@billing", 10), row("a b@c", 1)),
+                    false);
 
             assertThat(tidemark.write(write))
                     .extracting(rejection -> rejection.row)
@@ -86,7 +94,7 @@ class RealNodeTest {
     /** A new cluster responds with REFUSED until it has set its format level. */
     private static boolean isStarting(Throwable failure) {
         return failure instanceof RejectedException rejected
-                && List.of("UNAVAILABLE", "REFUSED").contains(rejected.errorKind());
+                && List.of("UNAVAILABLE", "REFUSED").contains(rejected.errorKind);
     }
 
     private LocalCluster startNode(String host, CertificateAuthority authority) throws IOException {

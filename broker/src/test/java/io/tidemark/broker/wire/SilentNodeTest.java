@@ -106,7 +106,7 @@ class SilentNodeTest {
         try (SilentPort gone = new SilentPort(0)) {
             PluginSettings settings = MockNode.settings(MockNode.HOST + ":" + gone.port() + "," + one.address());
             Race<NodeSocket> race = new Race<>(
-                    index -> new NodeSocket(settings, settings.servers().get(index), 0, null),
+                    index -> new NodeSocket(settings, settings.servers.get(index), 0, null),
                     2,
                     TimeUnit.MINUTES.toNanos(1),
                     NodeSocket::open);

@@ -104,7 +104,7 @@ public abstract class TableConnection implements Tidemark {
 
     /** Applies a write with only the rows that the node admits. */
     protected final void writeRows(Write write, List<Row> admitted) throws IOException {
-        boolean byAdmin = write.command != null && keepsLineages();
+
         propose(new WriteBrokerOffsets(
                 millis.getAsLong(),
                 new BrokerWrite(
@@ -117,7 +117,7 @@ public abstract class TableConnection implements Tidemark {
                         encode(admitted),
                         keepsLineages() ? write.lineage : "",
                         false),
-                byAdmin ? encode(write.previous) : null));
+                write instanceof Write.ByAdmin change && keepsLineages() ? encode(change.previous) : null));
     }
 
     @Override

@@ -73,7 +73,7 @@ class TidemarkConnectionTest {
             node.script = request -> RemotingFrameCodec.encode(RemotingCommand.response(request, 2, "busy", fields));
             assertThatExceptionOfType(RejectedException.class)
                     .isThrownBy(() -> tidemark.write(write))
-                    .matches(e -> e.postponedMillis() == millis);
+                    .matches(e -> e.postponedMillis == millis);
         }
     }
 
@@ -125,7 +125,7 @@ class TidemarkConnectionTest {
             for (int call = 0; call < 4; call++) {
                 assertThatExceptionOfType(RejectedException.class)
                         .isThrownBy(tidemark::describeClaim)
-                        .matches(e -> e.errorKind().equals(kind));
+                        .matches(e -> e.errorKind.equals(kind));
             }
 
             assertThat(List.of(node.requests.size(), other.requests.size()))

@@ -90,7 +90,7 @@ class TlsConnectionTest {
             try (Tidemark tidemark = new TidemarkConnection(settings, "broker-a")) {
                 assertThat(tidemark.describeClaim().token).isZero();
             }
-            var tls = Objects.requireNonNull(settings.tls());
+            var tls = Objects.requireNonNull(settings.tls);
             assertThat(settings.problem()).isEmpty();
             assertThat(tls.haveAllNodesExpired(Instant.now().plus(Duration.ofDays(31))))
                     .isTrue();
@@ -146,11 +146,11 @@ class TlsConnectionTest {
     }
 
     private static MockNode node(IdentityFiles files, boolean needsClientCertificate) throws IOException {
-        SSLServerSocket listener = (SSLServerSocket) Objects.requireNonNull(
-                        MockNode.settings("unused:1", identity(files)).tls())
-                .readContext()
-                .getServerSocketFactory()
-                .createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        SSLServerSocket listener =
+                (SSLServerSocket) Objects.requireNonNull(MockNode.settings("unused:1", identity(files)).tls)
+                        .readContext()
+                        .getServerSocketFactory()
+                        .createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         listener.setNeedClientAuth(needsClientCertificate);
         return new MockNode(listener);
     }

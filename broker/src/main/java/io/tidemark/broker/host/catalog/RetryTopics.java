@@ -42,18 +42,6 @@ final class RetryTopics {
         return topic.startsWith(RETRY_PREFIX) || topic.startsWith(DEAD_LETTER_PREFIX);
     }
 
-    /** Returns the topic whose POP retries a row reads, or else the row's own topic. */
-    static String sourceOf(String row) {
-        String topic = RowNames.topic(row);
-        if (!topic.startsWith(RETRY_PREFIX)) {
-            return topic;
-        }
-        String prefix = RETRY_PREFIX + RowNames.group(row);
-        return topic.startsWith(prefix + '_') || topic.startsWith(prefix + '+')
-                ? topic.substring(prefix.length() + 1)
-                : topic;
-    }
-
     /** @param canPop whether the broker has a row's topic and group. If not, that group starts over as on stock */
     void restore(Set<String> rows, Predicate<String> canPop, long topicDeletedPosition) {
         Set<String> groups = new HashSet<>();
@@ -63,8 +51,8 @@ final class RetryTopics {
             if (groups.add(group)) {
                 create(DEAD_LETTER_PREFIX + group, 1);
             }
-            if (!sourceOf(row).equals(topic) && canPop.test(row)) {
-                restoreRetries(topic, group, sourceOf(row));
+            if (!RowNames.sourceTopic(row).equals(topic) && canPop.test(row)) {
+                restoreRetries(topic, group, RowNames.sourceTopic(row));
             }
             // A retry topic without a row of its own is either a moment old, or was deleted only on the master.
             for (char separator : new char[] {'_', '+'}) {
@@ -121,7 +109,7 @@ final class RetryTopics {
     }
 
     private Set<Integer> listedQueues(String topic) {
-        Map<Integer, ?> queues = log.store().getConsumeQueueTable().get(topic);
+        Map<Integer, ?> queues = log.store.getConsumeQueueTable().get(topic);
         return queues == null ? Collections.emptySet() : queues.keySet();
     }
 }

@@ -54,7 +54,7 @@ public final class RocketMqCatalog implements Catalog {
         final boolean createsGroups = controller.getBrokerConfig().isAutoCreateSubscriptionGroup();
 
         boolean include(String row) {
-            String topic = RetryTopics.sourceOf(row);
+            String topic = RowNames.sourceTopic(row);
             return (topics.contains(topic) || RetryTopics.isCreatedOnDemand(topic))
                     && (createsGroups || groups.contains(RowNames.group(row)));
         }
@@ -84,7 +84,7 @@ public final class RocketMqCatalog implements Catalog {
 
     @Override
     public long popModes() {
-        return modes == null ? 0 : PopModes.digest((Map<?, ?>) Symbol.CONSUME_MODES.get(modes));
+        return modes == null ? 0 : digest((Map<?, ?>) Symbol.CONSUME_MODES.get(modes));
     }
 
     @Override
@@ -128,7 +128,7 @@ public final class RocketMqCatalog implements Catalog {
         }
         long createdMillis = System.currentTimeMillis() - NEW_TOPIC_MILLIS;
         copied.replaceAll((queueId, offset) -> retryTopics.hasMessages(topic, queueId)
-                ? Math.min(offset, log.store().getOffsetInQueueByTime(topic, queueId, createdMillis))
+                ? Math.min(offset, log.store.getOffsetInQueueByTime(topic, queueId, createdMillis))
                 : offset);
     }
 
@@ -152,5 +152,20 @@ public final class RocketMqCatalog implements Catalog {
     @Override
     public void restoreTopics(Set<String> rows, long topicDeletedPosition) {
         retryTopics.restore(rows, names()::include, topicDeletedPosition);
+    }
+
+    /** Returns the lineage's {@code modes} for RocketMQ's table of modes by topic and group. */
+    private static long digest(Map<?, ?> modes) {
+        long sum = 0;
+        for (Map.Entry<?, ?> topic : modes.entrySet()) {
+            for (Map.Entry<?, ?> group : ((Map<?, ?>) topic.getValue()).entrySet()) {
+                if (String.valueOf(Symbol.CONSUME_MODE.call(group.getValue())).equals("POP")) {
+                    sum += 1
+                            + Integer.toUnsignedLong(31 * topic.getKey().hashCode()
+                                    + group.getKey().hashCode());
+                }
+            }
+        }
+        return sum;
     }
 }

@@ -1,7 +1,8 @@
 package io.tidemark.broker.host.dledger;
 
+import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.release.Symbol;
-import io.tidemark.broker.replica.LineFile;
+import io.tidemark.broker.settings.LineFile;
 import java.io.File;
 import java.util.Arrays;
 import java.util.Collections;
@@ -95,14 +96,7 @@ final class DledgerStore {
     /** The line has a hash of the bytes before the position, so it ends when they expire, and means nothing for another log. */
     private String line(String topic, long position) {
         SelectMappedBufferResult bytes = store.selectOneMessageByOffset(position - HASHED_BYTES, HASHED_BYTES);
-        if (bytes == null) {
-            return "";
-        }
-        try {
-            return topic + " " + position + " " + bytes.getByteBuffer().hashCode();
-        } finally {
-            bytes.release();
-        }
+        return RocketMqLog.read(bytes, "", hashed -> topic + " " + position + " " + hashed.hashCode());
     }
 
     long deletedBefore(String topic) {

@@ -6,10 +6,9 @@ import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.log.WriteBarrier;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.StockProcessor;
+import io.tidemark.broker.sync.Sleeper;
 import io.tidemark.broker.sync.report.HookGuard;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,8 +23,6 @@ public final class FollowerCopies {
 
     /** A follower waits 3 s for its copy. */
     private static final Duration MAJORITY_WAIT = Duration.ofMillis(500);
-
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** Matches a row with the comma after it, or with the one before it if it is the last. The table is not valid JSON. */
     private static final Pattern REVIVE_ROW = Pattern.compile(
@@ -69,10 +66,7 @@ public final class FollowerCopies {
 
     private boolean awaitMajority() {
         BooleanSupplier isCommitted = barrier.place();
-        long deadlineNanos = System.nanoTime() + wait.toNanos();
-        while (isLeader.getAsBoolean() && !isCommitted.getAsBoolean() && System.nanoTime() - deadlineNanos < 0) {
-            LockSupport.parkNanos(POLL_NANOS);
-        }
+        Sleeper.await(() -> !isLeader.getAsBoolean() || isCommitted.getAsBoolean(), wait.toNanos());
         return isCommitted.getAsBoolean() && isLeader.getAsBoolean();
     }
 }

@@ -1,8 +1,10 @@
 package io.tidemark.broker.host.dledger;
 
+import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.release.Symbol;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.timer.TimerLog;
 import org.apache.rocketmq.store.timer.TimerMessageStore;
@@ -42,13 +44,6 @@ final class TimerOffset {
         long entry = scheduled.getMappedFileQueue().getFlushedWhere() - TimerLog.UNIT_SIZE;
         SelectMappedBufferResult position =
                 entry < 0 ? null : scheduled.getTimerMessage(entry + TimerLog.UNIT_PRE_SIZE_FOR_MSG);
-        if (position == null) {
-            return Long.MAX_VALUE;
-        }
-        try {
-            return position.getByteBuffer().getLong();
-        } finally {
-            position.release();
-        }
+        return RocketMqLog.read(position, Long.MAX_VALUE, ByteBuffer::getLong);
     }
 }

@@ -1,9 +1,9 @@
 package io.tidemark.broker.host.log;
 
+import io.tidemark.broker.sync.Sleeper;
 import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Mode;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Puts the log on disk ahead of the broker's files of progress. After a power cut, an offset must not have passed a message whose retry
@@ -12,8 +12,6 @@ import java.util.concurrent.locks.LockSupport;
 public final class LogBeforeFiles {
     /** Only RocketMQ's own thread moves messages out of a transient store pool, by default every 200 ms. */
     private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final MessageLog log;
     private final Mode mode;
@@ -40,13 +38,6 @@ public final class LogBeforeFiles {
             return false;
         }
         long end = log.writtenEnd();
-        long deadlineNanos = System.nanoTime() + WAIT_NANOS;
-        while (!log.isFlushed(end)) {
-            if (System.nanoTime() - deadlineNanos >= 0) {
-                return false;
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-        return true;
+        return Sleeper.await(() -> log.isFlushed(end), WAIT_NANOS);
     }
 }

@@ -3,12 +3,14 @@ package io.tidemark.broker.host.log;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.MessageLog;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -46,7 +48,8 @@ public final class RocketMqLog implements MessageLog {
     /** Null before 5.0. */
     private final @Nullable Object staticTopics;
 
-    private final DefaultMessageStore store;
+    /** The store behind any store plug-ins. */
+    public final DefaultMessageStore store;
 
     /** The store as consumers read it. A plug-in, such as the tiered store, may have messages that {@link #store} has deleted. */
     private final MessageStore withPlugins;
@@ -100,11 +103,6 @@ public final class RocketMqLog implements MessageLog {
     public void withholdProofWhile(BooleanSupplier isDamaged) {
         int random = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
         salt = () -> isDamaged.getAsBoolean() ? random : 0;
-    }
-
-    /** Returns the store behind any store plug-ins. */
-    public DefaultMessageStore store() {
-        return store;
     }
 
     /** Returns DLedger's record of this member's role and term, or null without DLedger. */
@@ -225,17 +223,11 @@ public final class RocketMqLog implements MessageLog {
         if (position > end() || start < store.getMinPhyOffset()) {
             return NONE;
         }
-        SelectMappedBufferResult bytes = store.selectOneMessageByOffset(start, (int) (position - start));
-        if (bytes == null) {
-            return NONE;
-        }
-        try {
+        return read(store.selectOneMessageByOffset(start, (int) (position - start)), NONE, bytes -> {
             CRC32 crc = new CRC32();
-            crc.update(bytes.getByteBuffer());
+            crc.update(bytes);
             return crc.getValue() ^ salt.getAsLong();
-        } finally {
-            bytes.release();
-        }
+        });
     }
 
     @Override
@@ -317,14 +309,7 @@ public final class RocketMqLog implements MessageLog {
     public static long storedOffset(DefaultMessageStore store, long position) {
         SelectMappedBufferResult header =
                 position == 0 ? null : store.selectOneMessageByOffset(position, QUEUE_OFFSET_INDEX + Long.BYTES);
-        if (header == null) {
-            return -1;
-        }
-        try {
-            return header.getByteBuffer().getLong(QUEUE_OFFSET_INDEX);
-        } finally {
-            header.release();
-        }
+        return read(header, -1L, bytes -> bytes.getLong(QUEUE_OFFSET_INDEX));
     }
 
     public long queueEnd(String topic, int queueId) {
@@ -332,6 +317,18 @@ public final class RocketMqLog implements MessageLog {
             return Math.max(0, store.getMaxOffsetInQueue(topic, queueId));
         } catch (Exception e) { // the checked exception's class exists only in newer versions
             throw new IllegalStateException("cannot read the end of topic=" + topic + " queueId=" + queueId, e);
+        }
+    }
+
+    /** Reads mapped bytes and releases them. Returns {@code absent} if the store had none. */
+    public static <T> T read(@Nullable SelectMappedBufferResult bytes, T absent, Function<ByteBuffer, T> reader) {
+        if (bytes == null) {
+            return absent;
+        }
+        try {
+            return reader.apply(bytes.getByteBuffer());
+        } finally {
+            bytes.release();
         }
     }
 }

@@ -3,7 +3,7 @@ package io.tidemark.broker.host.progress;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.table.RowNames;
-import java.util.Map;
+import io.tidemark.broker.sync.table.Rows;
 
 /** A position of one of the broker's own groups in its offset table. Thread-safe. */
 final class SystemOffset {
@@ -23,8 +23,7 @@ final class SystemOffset {
 
     /** Returns the offset, or -1. */
     long get() {
-        Map<Integer, Long> positions = offsets.rows().get(row);
-        return positions == null ? -1 : Math.max(-1, positions.getOrDefault(queueId, -1L));
+        return Math.max(-1, Rows.offset(offsets.rows(), row, queueId));
     }
 
     void raiseTo(long offset) {

@@ -40,7 +40,7 @@ public final class TimerMessages implements OwnService {
 
     /** Replaces the queue of a {@code TimerMessageStore} that has not started, and adds a {@link TimerRewind}. */
     public static OwnService install(Object timers, RocketMqLog log, Mode mode, HookGuard hooks) {
-        TimerMessages service = new TimerMessages((TimerMessageStore) timers, log.store(), mode, hooks);
+        TimerMessages service = new TimerMessages((TimerMessageStore) timers, log.store, mode, hooks);
         Symbol.DUE_TIMERS.set(timers, service.deliveries);
         // DLedger never truncates what a running broker has indexed.
         if (mode != Mode.OBSERVE && log.dledgerState() == null) {
@@ -48,7 +48,7 @@ public final class TimerMessages implements OwnService {
                     () -> log.queueEnd(TimerMessageStore.TIMER_TOPIC, 0),
                     service.timers::getQueueOffset,
                     offset -> Symbol.TIMER_READ_OFFSET.set(timers, offset));
-            log.store()
+            log.store
                     .getDispatcherList()
                     .addFirst(message -> hooks.run("the rewind of timers", () -> rewind.dispatch(message)));
         }

@@ -56,7 +56,7 @@ public final class Mechanisms {
     public String defect() {
         return off.isEmpty()
                 ? ""
-                : "RocketMQ " + version.name() + " lacks "
+                : "RocketMQ " + version.name + " lacks "
                         + missing.stream().limit(NAMED_MEMBERS_MAX).collect(Collectors.joining(", "))
                         + (missing.size() > NAMED_MEMBERS_MAX ? " and more" : "")
                         + (on.isEmpty() ? ", so the plug-in is off." : ", so these mechanisms are off: " + off + ".");

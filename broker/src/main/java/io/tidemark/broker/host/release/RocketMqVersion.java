@@ -11,7 +11,7 @@ public final class RocketMqVersion {
     /** The releases that the scenarios run. */
     private static final List<String> TESTED = Arrays.asList("4.9.3", "4.9.7", "5.1.4", "5.3.3", "5.5.0", "5.5.1");
 
-    private final String name;
+    public final String name;
 
     /** @param description the name of a constant of {@code MQVersion.Version}, such as V5_3_3 */
     RocketMqVersion(String description) {
@@ -20,10 +20,6 @@ public final class RocketMqVersion {
 
     public static RocketMqVersion current() {
         return new RocketMqVersion(MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION));
-    }
-
-    public String name() {
-        return name;
     }
 
     /** Whether the broker sends a consumer that pulls beyond the end of a complete queue to its start, not to its end. */

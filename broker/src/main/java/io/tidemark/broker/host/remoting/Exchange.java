@@ -1,13 +1,18 @@
 package io.tidemark.broker.host.remoting;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.RowNames;
+import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ClientChannelInfo;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +56,12 @@ public final class Exchange {
 
     public static boolean succeeded(@Nullable RemotingCommand response) {
         return response != null && response.getCode() == SUCCESS;
+    }
+
+    /** Returns the connections that the broker has registered for a group. */
+    public static Map<Channel, ClientChannelInfo> consumers(BrokerController controller, String group) {
+        ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
+        return consumers == null ? Collections.emptyMap() : consumers.getChannelInfoTable();
     }
 
     /** Runs the stock processor. */

@@ -1,10 +1,10 @@
 package io.tidemark.broker.host.reports;
 
-import io.netty.channel.Channel;
 import io.tidemark.broker.host.dledger.DledgerQueues;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.lag.Subscriber;
 import io.tidemark.broker.replica.CommitPace;
 import io.tidemark.broker.replica.Coverage;
@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -182,7 +181,7 @@ public final class RocketMqCoverage implements Coverage {
                     Symbol.PULL_OFFSET.get(controller.getConsumerOffsetManager(), RowNames.group(row), topic, queueId);
         }
         // The store would create the queue of a deleted topic again.
-        return hasAny(Collections.singleton(topic)) ? log.queueEnd(topic, queueId) : 0;
+        return log.hasTopic(topic) ? log.queueEnd(topic, queueId) : 0;
     }
 
     private void addBroadcasting(List<Uncovered> found) {
@@ -217,21 +216,14 @@ public final class RocketMqCoverage implements Coverage {
 
     /** Returns the topics of the users' groups that have a connected consumer of a style. */
     private Map<String, Set<String>> groups(Subscriber.Style style) {
-        Map<String, Set<String>> topics = heartbeats.topics(style, this::connections);
+        Map<String, Set<String>> topics = heartbeats.topics(
+                style, group -> Exchange.consumers(controller, group).keySet());
         topics.keySet().removeIf(group -> SYSTEM_GROUPS.contains(group) || group.startsWith("CID_RMQ_SYS_"));
         return topics;
     }
 
-    private Set<Channel> connections(String group) {
-        ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
-        return consumers == null
-                ? Collections.emptySet()
-                : consumers.getChannelInfoTable().keySet();
-    }
-
     /** A client sends the heartbeats of all its consumers to every broker that it knows, even one without their topics. */
     private boolean hasAny(Set<String> topics) {
-        return topics.stream()
-                .anyMatch(topic -> controller.getTopicConfigManager().selectTopicConfig(topic) != null);
+        return topics.stream().anyMatch(log::hasTopic);
     }
 }

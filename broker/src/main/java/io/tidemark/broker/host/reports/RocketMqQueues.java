@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.lag.Filter;
 import io.tidemark.broker.lag.Queues;
 import io.tidemark.broker.lag.Subscriber;
@@ -24,7 +25,6 @@ import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.ConsumeQueueExt;
 import org.apache.rocketmq.store.DefaultMessageStore;
-import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.CqUnit;
 import org.apache.rocketmq.store.queue.ReferredIterator;
@@ -56,7 +56,7 @@ public final class RocketMqQueues implements Queues {
         this.heartbeats = heartbeats;
         this.pulls = pulls;
         this.restrictions = new ReadRestrictions(controller);
-        this.store = log.store();
+        this.store = log.store;
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class RocketMqQueues implements Queues {
     @Override
     public long end(String topic, int queueId) {
         // The store would create the queue of a deleted topic again.
-        return controller.getTopicConfigManager().selectTopicConfig(topic) == null ? 0 : log.queueEnd(topic, queueId);
+        return log.hasTopic(topic) ? log.queueEnd(topic, queueId) : 0;
     }
 
     @Override
@@ -119,20 +119,14 @@ public final class RocketMqQueues implements Queues {
 
     /** Skips entries that do not match, at most to the end of their file. */
     private static long skip4(Object queue, long from, long to, LongPredicate matches) {
-        SelectMappedBufferResult entries = ((ConsumeQueue) queue).getIndexBuffer(from);
-        if (entries == null) {
-            return from;
-        }
-        try {
-            int count = (int) Math.min(to - from, entries.getSize() / ENTRY_BYTES);
+        return RocketMqLog.read(((ConsumeQueue) queue).getIndexBuffer(from), from, entries -> {
+            int count = (int) Math.min(to - from, entries.limit() / ENTRY_BYTES);
             int i = 0;
-            while (i < count && !matches.test(entries.getByteBuffer().getLong(i * ENTRY_BYTES + TAG_CODE_INDEX))) {
+            while (i < count && !matches.test(entries.getLong(i * ENTRY_BYTES + TAG_CODE_INDEX))) {
                 i++;
             }
             return from + i;
-        } finally {
-            entries.release();
-        }
+        });
     }
 
     /** Uses types that RocketMQ 4.9 lacks, and is never loaded there. */
@@ -183,8 +177,7 @@ public final class RocketMqQueues implements Queues {
     }
 
     private Map<Channel, ClientChannelInfo> connections(String group) {
-        ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
-        return consumers == null ? Collections.emptyMap() : consumers.getChannelInfoTable();
+        return Exchange.consumers(controller, group);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.reports;
 
+import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.lag.Filter;
 import java.util.Map;
 import java.util.Objects;
@@ -51,14 +52,7 @@ final class SqlFilter implements Filter {
     private boolean mayMatch(int queueId, long offset) {
         SelectMappedBufferResult message =
                 store.selectOneMessageByOffset(store.getCommitLogOffsetInQueue(topic, queueId, offset));
-        if (message == null) {
-            return true;
-        }
-        try {
-            return matches(MessageDecoder.decodeProperties(message.getByteBuffer()));
-        } finally {
-            message.release();
-        }
+        return RocketMqLog.read(message, true, bytes -> matches(MessageDecoder.decodeProperties(bytes)));
     }
 
     private boolean matches(Map<String, String> properties) {

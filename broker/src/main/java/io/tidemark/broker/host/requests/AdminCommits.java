@@ -4,6 +4,7 @@ import static java.util.Collections.singleton;
 
 import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.AdminCommand;
 import io.tidemark.broker.wire.AdminCommand.Kind;
 import java.util.Map;
@@ -33,11 +34,6 @@ final class AdminCommits {
         return "cloned at the broker from group " + source;
     }
 
-    private long offset(String row, int queueId) {
-        Map<Integer, Long> positions = table.get().get(row);
-        return positions == null ? -1 : positions.getOrDefault(queueId, -1L);
-    }
-
     /**
      * Returns the command to which a commit from an unregistered connection belongs, or null if it is an ordinary commit.
      *
@@ -55,10 +51,10 @@ final class AdminCommits {
         if (!source.isEmpty()
                 && !source.equals(group)
                 && session.hasRead(offset)
-                && offset <= Math.max(0, offset(RowNames.of(RowNames.topic(row), source), queueId))) {
+                && offset <= Math.max(0, Rows.offset(table.get(), RowNames.of(RowNames.topic(row), source), queueId))) {
             return session.continued(Kind.CLONE, group, cloneReason(source), singleton(position));
         }
-        long stored = offset(row, queueId);
+        long stored = Rows.offset(table.get(), row, queueId);
         boolean skips = stored >= 0
                 && offset > stored
                 && (source.equals(group) || isUnpulled(row, queueId, offset, namesBroker));

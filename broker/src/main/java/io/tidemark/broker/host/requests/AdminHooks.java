@@ -4,10 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Collections.emptyMap;
 import static java.util.Collections.singletonMap;
 
-import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.Exchange;
-import io.tidemark.broker.lag.SentResets;
+import io.tidemark.broker.lag.SentResets.Delivery;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.AdminChanges;
@@ -42,17 +41,12 @@ final class AdminHooks {
     private final ResetHooks sentResets;
     private final AdminCommits commits;
 
-    AdminHooks(
-            BrokerController controller,
-            Replicator replicator,
-            BrokerOffsets offsets,
-            ResetHooks sentResets,
-            PullOffsets pulls) {
+    AdminHooks(BrokerController controller, Replicator replicator, BrokerOffsets offsets, ResetHooks sentResets) {
         this.controller = controller;
         this.replicator = replicator;
         this.offsets = offsets;
         this.sentResets = sentResets;
-        this.commits = new AdminCommits(offsets::rows, pulls::of);
+        this.commits = new AdminCommits(offsets::rows, sentResets.pulls::of);
     }
 
     @Nullable
@@ -151,11 +145,7 @@ final class AdminHooks {
             if (!targets.isEmpty() && (serverSide || followsClientSideResets(group))) {
                 replicator.resetsInFlight().add(command, row, serverSide, before, targets);
             }
-            sentResets.sent(
-                    row,
-                    before,
-                    targets,
-                    serverSide ? SentResets.Delivery.WITH_NEXT_PULL : SentResets.Delivery.ONLY_SENT);
+            sentResets.send(row, before, targets, serverSide ? Delivery.WITH_NEXT_PULL : Delivery.ONLY_SENT, () -> {});
             request.set(command, row, before, moved);
             if (Exchange.succeeded(response) && offsets.rows().containsKey(row)) {
                 replicator.reset(row);
@@ -212,7 +202,8 @@ final class AdminHooks {
     }
 
     @Nullable
-    RemotingCommand deleteGroups(Exchange exchange, DeleteRequest groups) throws Exception {
+    RemotingCommand deleteGroups(Exchange exchange) throws Exception {
+        DeleteRequest groups = new DeleteRequest(exchange, "groupName");
         Predicate<String> ofGroups = row -> groups.names.contains(RowNames.group(row));
         Map<String, List<String>> rowsByGroup = rows(ofGroups).collect(Collectors.groupingBy(RowNames::group));
         RemotingCommand response =
@@ -229,7 +220,8 @@ final class AdminHooks {
 
     /** Removes the offsets of deleted topics. RocketMQ 4.9 keeps them, and a new topic of the same name would start at them. */
     @Nullable
-    RemotingCommand deleteTopics(Exchange exchange, DeleteRequest topics) throws Exception {
+    RemotingCommand deleteTopics(Exchange exchange) throws Exception {
+        DeleteRequest topics = new DeleteRequest(exchange, "topic");
         // The broker also deletes the retry topics of POP, whose names end with the topic's.
         Predicate<String> affected = row -> topics.names.contains(RowNames.topic(row))
                 || (row.startsWith("%RETRY%") && topics.names.stream().anyMatch(topic -> row.contains(topic + '@')));

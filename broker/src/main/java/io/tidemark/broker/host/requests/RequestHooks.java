@@ -1,6 +1,5 @@
 package io.tidemark.broker.host.requests;
 
-import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.host.remoting.StockProcessor;
@@ -12,12 +11,12 @@ import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.CommitListener;
 import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.table.Rows;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.store.config.BrokerRole;
@@ -45,8 +44,7 @@ public final class RequestHooks {
             Heartbeats heartbeats,
             BrokerOffsets offsets,
             ConsumerResets resets,
-            ResetHooks sentResets,
-            PullOffsets pulls) {
+            ResetHooks sentResets) {
         this.controller = controller;
         this.replicator = replicator;
         this.lag = lag;
@@ -54,7 +52,7 @@ public final class RequestHooks {
         this.offsets = offsets;
         this.resets = resets;
         this.sentResets = sentResets;
-        this.admin = new AdminHooks(controller, replicator, offsets, sentResets, pulls);
+        this.admin = new AdminHooks(controller, replicator, offsets, sentResets);
     }
 
     /** Wraps the processors of both of the broker's ports. If it fails, it has wrapped none. */
@@ -90,20 +88,10 @@ public final class RequestHooks {
         handlers.put(RequestCode.GET_CONSUME_STATS, admin::consumeStats);
         handlers.put(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
         handlers.put(RequestCode.CLONE_GROUP_OFFSET, admin::cloneGroup);
-        handlers.put(
-                RequestCode.DELETE_SUBSCRIPTIONGROUP,
-                exchange -> admin.deleteGroups(exchange, DeleteRequest.ofHeader(exchange, "groupName")));
-        handlers.put(
-                RequestCode.DELETE_TOPIC_IN_BROKER,
-                exchange -> admin.deleteTopics(exchange, DeleteRequest.ofHeader(exchange, "topic")));
-        handlers.put(
-                RequestCode.DELETE_SUBSCRIPTION_GROUP_LIST,
-                exchange -> admin.deleteGroups(
-                        exchange, DeleteRequest.ofBody(exchange.request.getBody(), "groupNameList")));
-        handlers.put(
-                RequestCode.DELETE_TOPIC_IN_BROKER_LIST,
-                exchange ->
-                        admin.deleteTopics(exchange, DeleteRequest.ofBody(exchange.request.getBody(), "topicList")));
+        handlers.put(RequestCode.DELETE_SUBSCRIPTIONGROUP, admin::deleteGroups);
+        handlers.put(RequestCode.DELETE_SUBSCRIPTION_GROUP_LIST, admin::deleteGroups);
+        handlers.put(RequestCode.DELETE_TOPIC_IN_BROKER, admin::deleteTopics);
+        handlers.put(RequestCode.DELETE_TOPIC_IN_BROKER_LIST, admin::deleteTopics);
         return handlers;
     }
 
@@ -173,7 +161,7 @@ public final class RequestHooks {
             return null;
         }
         replicator.beforeChange(row);
-        long before = offset(row, queueId);
+        long before = Rows.offset(offsets.rows(), row, queueId);
         RemotingCommand response = admin.commit(exchange, row, queueId, before, byTool);
         if (!Exchange.succeeded(response)) {
             return response;
@@ -183,7 +171,7 @@ public final class RequestHooks {
         } else {
             sawCommit(exchange, row, queueId);
         }
-        boolean movedBack = offset(row, queueId) < before;
+        boolean movedBack = Rows.offset(offsets.rows(), row, queueId) < before;
         if (exchange.request.isOnewayRPC()) {
             if (movedBack) {
                 replicator.movedBack(row);
@@ -247,20 +235,15 @@ public final class RequestHooks {
     private @Nullable RemotingCommand reset(Exchange exchange) throws Exception {
         RemotingCommand response = admin.reset(exchange);
         if (response != null && Exchange.succeeded(response)) {
-            lag.reset(
+            resets.announce(
                     RowNames.of(exchange.field("topic"), exchange.field("group")),
                     AdminHooks.resetOffsets(response.getBody()));
         }
         return response;
     }
 
-    private long offset(String row, int queueId) {
-        Map<Integer, Long> positions = offsets.rows().get(row);
-        return positions == null ? -1 : positions.getOrDefault(queueId, -1L);
-    }
-
     private boolean isConsumer(Exchange exchange) {
-        ConsumerGroupInfo group = controller.getConsumerManager().getConsumerGroupInfo(exchange.field("consumerGroup"));
-        return group != null && group.getChannelInfoTable().containsKey(exchange.connection.channel());
+        return Exchange.consumers(controller, exchange.field("consumerGroup"))
+                .containsKey(exchange.connection.channel());
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.lag.SentResets;
 import io.tidemark.broker.lag.SentResets.Commit;
+import io.tidemark.broker.lag.SentResets.Delivery;
 import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.table.AdminChanges;
@@ -21,7 +22,7 @@ public final class ResetHooks {
 
     private final Replicator replicator;
     private final SentResets resets;
-    private final PullOffsets pulls;
+    final PullOffsets pulls;
     private final Predicate<String> isStaticTopic;
 
     public ResetHooks(Replicator replicator, SentResets resets, PullOffsets pulls, Predicate<String> isStaticTopic) {
@@ -37,18 +38,9 @@ public final class ResetHooks {
         return resets.isEmpty() && !pulls.needsRequests;
     }
 
-    /** Reports a reset that RocketMQ has made. */
-    void sent(String row, Map<Integer, Long> before, Map<Integer, Long> after, SentResets.Delivery delivery) {
-        send(row, before, after, delivery, () -> {});
-    }
-
     /** Makes a reset and follows it. Consumers of a static topic never name the table's offsets, so its resets cannot be followed. */
     public void send(
-            String row,
-            Map<Integer, Long> before,
-            Map<Integer, Long> after,
-            SentResets.Delivery delivery,
-            Runnable change) {
+            String row, Map<Integer, Long> before, Map<Integer, Long> after, Delivery delivery, Runnable change) {
         if (RowNames.isReplicated(row) && !isStaticTopic.test(RowNames.topic(row))) {
             resets.add(row, before, after, delivery, change);
         } else {

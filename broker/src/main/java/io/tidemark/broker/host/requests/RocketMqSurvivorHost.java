@@ -35,7 +35,7 @@ public final class RocketMqSurvivorHost implements HostBroker {
         this.log = log;
         this.queues = queues;
         this.controllerMode = Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig());
-        Object service = Symbol.HA_SERVICE.call(log.store());
+        Object service = Symbol.HA_SERVICE.call(log.store);
         this.slaves = service == null ? null : new HaReplication(service);
     }
 
@@ -43,7 +43,7 @@ public final class RocketMqSurvivorHost implements HostBroker {
     @Override
     public boolean isMaster() {
         return controller.getMessageStoreConfig().getBrokerRole() != BrokerRole.SLAVE
-                && (!controllerMode || log.store().getStateMachineVersion() != 0);
+                && (!controllerMode || log.store.getStateMachineVersion() != 0);
     }
 
     /** An elected master delivers delayed messages at once, so its log may have grown already. */

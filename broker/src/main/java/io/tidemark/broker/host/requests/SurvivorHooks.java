@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
-import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -66,7 +65,6 @@ public final class SurvivorHooks {
         wrap(RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, this::lookUp);
         wrap(RequestCode.GET_MAX_OFFSET, this::lookUp);
         wrap(RequestCode.GET_MIN_OFFSET, this::lookUp);
-        wrap(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
     }
 
     private void wrap(int code, Exchange.Handler handler) {
@@ -87,16 +85,6 @@ public final class SurvivorHooks {
     public void reset(String row, Map<Integer, Long> offsets) {
         offsets.keySet()
                 .forEach(queueId -> survivors.reset(new Position(RowNames.topic(row), RowNames.group(row), queueId)));
-    }
-
-    private @Nullable RemotingCommand reset(Exchange exchange) throws Exception {
-        RemotingCommand response = exchange.process();
-        if (response != null && Exchange.succeeded(response)) {
-            reset(
-                    RowNames.of(exchange.field("topic"), exchange.field("group")),
-                    AdminHooks.resetOffsets(response.getBody()));
-        }
-        return response;
     }
 
     boolean isIdle() {
@@ -211,9 +199,7 @@ public final class SurvivorHooks {
 
         @Override
         protected @Nullable String clientId(String group) {
-            ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
-            ClientChannelInfo client =
-                    consumers == null ? null : consumers.getChannelInfoTable().get(channel);
+            ClientChannelInfo client = Exchange.consumers(controller, group).get(channel);
             return client == null ? null : client.getClientId();
         }
     }

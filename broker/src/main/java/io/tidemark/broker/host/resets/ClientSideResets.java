@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.RowNames;
@@ -18,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
-import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.Nullable;
@@ -157,8 +157,7 @@ final class ClientSideResets {
     }
 
     private Map<Channel, ClientChannelInfo> consumers(String row) {
-        ConsumerGroupInfo group = controller.getConsumerManager().getConsumerGroupInfo(RowNames.group(row));
-        return group == null ? Collections.emptyMap() : group.getChannelInfoTable();
+        return Exchange.consumers(controller, RowNames.group(row));
     }
 
     private void notifyConsumers(String row) {

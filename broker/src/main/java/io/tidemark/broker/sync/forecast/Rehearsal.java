@@ -7,14 +7,15 @@ import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.port.Broker;
+import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Role;
-import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.RepeatCount;
 import io.tidemark.broker.wire.Row;
+import io.tidemark.broker.wire.Texts;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -31,12 +32,6 @@ public final class Rehearsal {
     private long behindMillis = Forecast.NO_FIGURE;
     private boolean hasCompared;
     private final RepeatCount count = new RepeatCount();
-
-    /** The table that the broker would start from. */
-    public interface Table {
-        @Nullable
-        Long get(String row, int queueId);
-    }
 
     public Rehearsal(Broker broker, List<String> skippedGroups) {
         this.skippedGroups = skippedGroups;
@@ -73,7 +68,7 @@ public final class Rehearsal {
     }
 
     /** Decides each position of the rows that the evidence describes. */
-    public void compare(Evidence evidence, Witness witness, Table table, Collection<Row> stored) {
+    public void compare(Evidence evidence, Witness witness, BrokerOffsets.Lookup table, Collection<Row> stored) {
         judge(evidence);
         hasCompared = true;
         long saved = broker.files().savedDeliveries();
@@ -91,7 +86,7 @@ public final class Rehearsal {
                         ? !comparison.acceptsChanges(row)
                         : Decision.of(comparison.facts(row.key(), row.queueId(i), own, row.offset(i), false)).difference
                                 == Difference.DOUBT;
-                long repeats = Repeats.between(log, row.key(), row.queueId(i), own, row.offset(i));
+                long repeats = log.repeats(RowNames.topic(row.key()), row.queueId(i), own, row.offset(i));
                 boolean isLeftOut = !isStorable || evidence.uncopied.contains(row.key());
                 count(row, row.held(i) ? 0 : repeats, isLeftOut || isDeclined);
                 if (!isLeftOut && isDeclined && (own != null || repeats > 0)) {
@@ -107,13 +102,14 @@ public final class Rehearsal {
     }
 
     /** Counts the progress from a compared row to a later one that the log does not prove, as far as the log has its messages. */
-    public void countUnproven(Table table, @Nullable Row compared, Row later) {
+    public void countUnproven(BrokerOffsets.Lookup table, @Nullable Row compared, Row later) {
+        String topic = RowNames.topic(later.key());
         for (int i = 0; i < later.size(); i++) {
             int queueId = later.queueId(i);
-            long end = log.clamp(RowNames.topic(later.key()), queueId, later.offset(i), Long.MAX_VALUE);
+            long end = log.clamp(topic, queueId, later.offset(i), Long.MAX_VALUE);
             long repeats = Math.min(
-                    Repeats.between(log, later.key(), queueId, table.get(later.key(), queueId), end),
-                    Repeats.between(log, later.key(), queueId, Rows.offset(compared, queueId), end));
+                    log.repeats(topic, queueId, table.get(later.key(), queueId), end),
+                    log.repeats(topic, queueId, Rows.offset(compared, queueId), end));
             count(later, repeats, true);
         }
     }
@@ -126,8 +122,8 @@ public final class Rehearsal {
     public Forecast forecast(Role role, long token) {
         return new Forecast(
                 risk == null ? Forecast.Outcome.PROTECTED : risk.outcome,
-                risk == null ? "" : risk.kind(),
-                risk == null ? "" : risk.cause + (details.isEmpty() ? "." : " (" + Notices.printable(details) + ")."),
+                risk == null ? "" : Texts.label(risk),
+                risk == null ? "" : risk.cause + (details.isEmpty() ? "." : " (" + details + ")."),
                 risk == null ? "" : risk.remedy,
                 role.label(),
                 token,

@@ -2,7 +2,6 @@ package io.tidemark.broker.sync.forecast;
 
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.wire.Forecast;
-import java.util.Locale;
 
 /** Why a member may not protect its consumers in the next failure. docs/operating/alerts.md has the runbook. */
 public enum Risk {
@@ -86,9 +85,5 @@ public enum Risk {
             default:
                 return DIVERGED;
         }
-    }
-
-    String kind() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

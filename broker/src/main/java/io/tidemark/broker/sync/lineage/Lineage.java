@@ -4,7 +4,6 @@ import io.tidemark.broker.sync.port.Cursor;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,20 +17,6 @@ import java.util.regex.Pattern;
  * Tidemark keeps it as text, whose syntax is in docs/internals/broker-plugin.md. Immutable.
  */
 public final class Lineage {
-    /** Proves nothing. Stands for text that this plug-in cannot read. */
-    public static final Lineage EMPTY = new Lineage(
-            "",
-            0,
-            0,
-            0,
-            false,
-            Collections.emptyList(),
-            Collections.emptyList(),
-            OwnProgress.NONE,
-            Stamps.NONE,
-            0,
-            0,
-            false);
 
     private static final int LENGTH_MAX = 1_024;
     private static final int VERSIONS_MAX = 6;
@@ -44,6 +29,9 @@ public final class Lineage {
             + NUMBER + ",)*+))?" + "(?: stamps=((?:[0-9a-v]:" + NUMBER + ",){0,32}))?(?: deleted=(" + NUMBER
             + "))?(?: own=((?:[0-9a-z]{1,8}:" + NUMBER + ":" + NUMBER + ",)*+))?(?: modes=(" + NUMBER
             + "))?( polls=1)?(?: .*)?");
+
+    /** Proves nothing. Stands for text that this plug-in cannot read. */
+    public static final Lineage EMPTY = parse("1 cluster= store=0:0 seen=0 pop=0 log= table=");
 
     /** The {@code brokerClusterName}, as {@link #clusterName} writes it. */
     public final String cluster;

@@ -43,7 +43,7 @@ public final class StoreRecord {
     private final StoreFiles files;
     private final LongSupplier newId;
     private final PluginLog logger;
-    private final Source source;
+    public final Source source;
     private boolean delaysReplaced;
     private boolean edited;
 
@@ -253,10 +253,6 @@ public final class StoreRecord {
     /** Whether the last attempt to write the record has failed. */
     public boolean isFailing() {
         return failing;
-    }
-
-    public Source source() {
-        return source;
     }
 
     /** Whether an operator has replaced the delay file. A start that fails empties the offset file, and may empty this one too. */

@@ -84,27 +84,18 @@ final class Attachment {
         UNKNOWN
     }
 
-    Attachment(
-            Context context,
-            Role role,
-            Tidemark tidemark,
-            Status status,
-            ServedOffsets served,
-            MasterProgress delays,
-            MasterForecast forecast,
-            Preloader preloader,
-            long logEnd) {
+    Attachment(Context context, Role role, MasterTerm term, Tidemark tidemark, long logEnd) {
         this.context = context;
         this.store = context.store;
         this.inbox = context.inbox;
         this.environment = context.environment;
         this.role = role;
         this.tidemark = tidemark;
-        this.status = status;
-        this.served = served;
-        this.delays = delays;
-        this.forecast = forecast;
-        this.preloader = preloader;
+        this.status = term.status;
+        this.served = term.served;
+        this.delays = term.delays;
+        this.forecast = term.forecast;
+        this.preloader = term.preloader;
         this.claimant = new ClaimAcquirer(store, environment, role);
         this.saves = new TableSaves(store, context.control, environment, forecast);
         this.takeover = new Takeover(store, context.notices, context.succession, delays, preloader.standby());
@@ -290,7 +281,7 @@ final class Attachment {
             }
             Merge merge = new Merge(store, inbox, context.notices, stored, evidence, origin, served);
             TableCopy copy = merge.run();
-            if (context.control.changesOffsets()) {
+            if (context.control.changesOffsets) {
                 store.broker.catalog().restoreTopics(stored.rows.keySet(), evidence.lineage.topicDeletedPosition);
             }
             store.touched.stop();
@@ -341,7 +332,7 @@ final class Attachment {
             int beyond = served.lowerAll(origin.table, origin.logEnd);
             lowered = beyond > 0;
             phase = new Merging(origin);
-            if (lowered && context.control.changesOffsets()) {
+            if (lowered && context.control.changesOffsets) {
                 context.logger.warn(
                         "positions=" + beyond + " are beyond the end of their queues; their consumers will"
                                 + " resume at that end. If the store is the wrong one, stop the broker and start it on the right one");
@@ -392,7 +383,7 @@ final class Attachment {
             page.rows.forEach(
                     row -> Rows.positions(row).keySet().forEach(queueId -> served.remove(row.key(), queueId)));
             publisher.apply(page);
-            if (context.control.changesOffsets() && page.rows.stream().anyMatch(Row::replace)) {
+            if (context.control.changesOffsets && page.rows.stream().anyMatch(Row::replace)) {
                 // Tidemark holds a reset until a consumer has it, but forgets a delete with the next write.
                 saves.now();
             }
@@ -498,8 +489,8 @@ final class Attachment {
             status.backlog = publisher.batchSize();
             if (written) {
                 status.writtenNanos = environment.nanos();
-                status.skipped = publisher.skipped().count();
-                status.skippedGroups = publisher.skipped().groups();
+                status.skipped = publisher.skipped.count();
+                status.skippedGroups = publisher.skipped.groups();
                 status.setAttached(status.token);
                 retryMillis = RETRY_MILLIS_MIN;
                 if (described.lineage.isEmpty() && described.mark < publisher.durableMark()) {

@@ -97,7 +97,7 @@ final class IncomingChanges {
             notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
         }
         boolean isAbsent = !store.offsets.rows().containsKey(name) && !wasReplaced(name);
-        if (isAbsent && (!control.changesOffsets() || !Rows.isReset(change))) {
+        if (isAbsent && (!control.changesOffsets || !Rows.isReset(change))) {
             inbox.retained.add(name);
             return;
         }

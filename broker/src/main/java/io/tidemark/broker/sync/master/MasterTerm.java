@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** The term of a master. It answers the broker's threads, and leaves the work with Tidemark to its {@link Attachment}. */
 public final class MasterTerm extends Term {
     private final StandbyJournal journal;
-    private final MasterProgress delays;
-    private final MasterForecast forecast;
-    private final Preloader preloader;
+    final MasterProgress delays;
+    final MasterForecast forecast;
+    final Preloader preloader;
     private final Attachment attachment;
     private volatile boolean stopping;
 
@@ -32,7 +32,7 @@ public final class MasterTerm extends Term {
         this.delays = new MasterProgress(context.store, context.delivery, context.notices, context.environment, role);
         this.forecast = new MasterForecast(context.store, context.environment, status);
         this.preloader = new Preloader(context.store, context.notices, context.logger, served, delays, standby);
-        this.attachment = new Attachment(context, role, tidemark, status, served, delays, forecast, preloader, logEnd);
+        this.attachment = new Attachment(context, role, this, tidemark, logEnd);
         context.store.record.setUnmerged();
     }
 
@@ -122,13 +122,16 @@ public final class MasterTerm extends Term {
     }
 
     @Override
-    public void serving() {
-        preloader.serving();
+    public void starting(String row, int queueId) {
+        super.starting(row, queueId);
+        if (context.control.changesOffsets) {
+            preloader.serving();
+        }
     }
 
     @Override
     public void beforePop(String row) {
-        serving();
+        preloader.serving();
         served.commit(row);
     }
 

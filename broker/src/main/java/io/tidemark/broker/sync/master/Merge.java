@@ -8,7 +8,6 @@ import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.decision.Facts;
 import io.tidemark.broker.sync.decision.Rule;
-import io.tidemark.broker.sync.forecast.Repeats;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.report.Notices;
@@ -280,7 +279,8 @@ final class Merge {
         if (usable != null) {
             report.unproven += proven == null && usable < clamp(name, queueId, offset, origin.logEnd) ? 1 : 0;
             if (decision.facts.has(Fact.OBSERVER)) {
-                store.avoided.offer(name, queueId, before, Repeats.between(store.log, name, queueId, before, usable));
+                store.avoided.offer(
+                        name, queueId, before, store.log.repeats(RowNames.topic(name), queueId, before, usable));
             }
         }
     }

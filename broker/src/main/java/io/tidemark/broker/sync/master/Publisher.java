@@ -82,7 +82,7 @@ final class Publisher {
     private final TableCopy copy;
     private final HeldPositions held;
     private final IncomingChanges incoming;
-    private final SkippedPositions skipped;
+    final SkippedPositions skipped;
     private final AdminWrites adminWrites;
     private final HoldBack holdBack;
     private final LineageWriter lineage;
@@ -119,30 +119,18 @@ final class Publisher {
     /** Until when a busy node has postponed the writes that may wait. */
     private long postponedNanos;
 
-    /** The changes of one scan that are not durable yet. */
+    /** The changes of the last scan that are not durable yet. */
     private static final class Batch {
         final Map<String, Row> rows;
         final List<Commits.Waiter> waiters;
-        final OwnProgress progress;
-        final long mark;
-        final Stamps stamps;
         long logPosition;
 
         /** The admin tool's changes that {@link #logPosition} covers. */
         AdminChanges.@Nullable Next admin;
 
-        Batch(
-                Map<String, Row> rows,
-                List<Commits.Waiter> waiters,
-                OwnProgress progress,
-                long mark,
-                Stamps stamps,
-                long logPosition) {
-            this.stamps = stamps;
-            this.progress = progress;
+        Batch(Map<String, Row> rows, List<Commits.Waiter> waiters, long logPosition) {
             this.rows = rows;
             this.waiters = waiters;
-            this.mark = mark;
             this.logPosition = logPosition;
         }
     }
@@ -207,10 +195,6 @@ final class Publisher {
 
     long durableMark() {
         return durableMark;
-    }
-
-    SkippedPositions skipped() {
-        return skipped;
     }
 
     /** Returns the claim with the lineage that Tidemark has now. */
@@ -287,11 +271,11 @@ final class Publisher {
         try {
             return scanAndSend();
         } catch (RejectedException e) {
-            if (e.postponedMillis() == 0) {
+            if (e.postponedMillis == 0) {
                 throw e;
             }
             // Reconnecting, as after other failures, would add to the node's load.
-            postponedNanos = environment.nanos() + e.postponedMillis() * MILLIS;
+            postponedNanos = environment.nanos() + e.postponedMillis * MILLIS;
             return false;
         }
     }
@@ -414,7 +398,7 @@ final class Publisher {
             needsLogEnd = false;
             logEndNanos = now;
         }
-        return new Batch(changes, commits.waiters, reached, mark, stamps, logPosition);
+        return new Batch(changes, commits.waiters, logPosition);
     }
 
     /** Writes an admin tool's changes, and updates the batch. Returns whether a write became durable. */
@@ -432,9 +416,10 @@ final class Publisher {
         try {
             return adminWrites.write(admin, number, (rows, previous) -> {
                 rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
-                String text = lineage.next(holdBack, 0, current.progress, store.mark.read().stamps);
+                String text = lineage.next(holdBack, 0, scannedProgress, store.mark.read().stamps);
                 Write write = request(number, SkippedPositions.sendable(rows), 0, text);
-                skipped.record(rows, write(new Write(write, admin.command, SkippedPositions.sendable(previous))));
+                skipped.record(
+                        rows, write(new Write.ByAdmin(write, admin.command, SkippedPositions.sendable(previous))));
             });
         } finally {
             current.rows.putAll(copy.takeChanges(names));
@@ -447,8 +432,8 @@ final class Publisher {
         List<Row> rows = Rows.firstRequest(current.rows.values());
         boolean last = rows.size() == current.rows.size();
         rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
-        long mark = last ? current.mark : 0;
-        String text = lineage.next(holdBack, mark, current.progress, current.stamps);
+        long mark = last ? scannedMark : 0;
+        String text = lineage.next(holdBack, mark, scannedProgress, scannedStamps);
         // A new sequence number fences any earlier write that is still in flight.
         skipped.record(rows, write(request(++sequence, SkippedPositions.sendable(rows), mark, text)));
         rows.forEach(row -> current.rows.remove(row.key()));
@@ -461,7 +446,7 @@ final class Publisher {
             store.record.trustDelays();
             store.record.setMerged();
         }
-        durableMark = current.mark;
+        durableMark = scannedMark;
         skipped.respond(current.waiters);
     }
 

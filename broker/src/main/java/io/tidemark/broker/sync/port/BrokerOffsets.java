@@ -9,6 +9,12 @@ public interface BrokerOffsets {
     /** Returns the live table, which the broker's threads keep changing. The caller must not modify it. */
     Map<String, ? extends Map<Integer, Long>> rows();
 
+    /** Finds a position's offset in a table or in a copy of it. */
+    interface Lookup {
+        @Nullable
+        Long get(String row, int queueId);
+    }
+
     /** Lets one reader skip the table's idle rows. Not thread-safe. */
     interface Changes {
         /** Returns at least the rows that have changed since the last call. Returns null if any row may have changed, come or gone. */

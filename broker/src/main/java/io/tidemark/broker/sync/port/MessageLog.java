@@ -1,5 +1,7 @@
 package io.tidemark.broker.sync.port;
 
+import org.jspecify.annotations.Nullable;
+
 /** The broker's commit log and its queues. A <i>log position</i> is a byte offset in the commit log. */
 public interface MessageLog {
     /** The result of {@link #digest} for bytes that the log lacks. */
@@ -52,6 +54,12 @@ public interface MessageLog {
 
     /** Returns the offset of a queue's oldest message. */
     long start(String topic, int queueId);
+
+    /** Counts the messages that a consumer gets again if it starts from an old offset, or without one at the oldest message. */
+    default long repeats(String topic, int queueId, @Nullable Long old, long current) {
+        long from = old == null ? 0 : old;
+        return current <= from ? 0 : Math.max(0, current - Math.max(from, start(topic, queueId)));
+    }
 
     /** Whether a queue had all messages before an offset when the log ended at {@code logEnd}. */
     boolean contains(String topic, int queueId, long offset, long logEnd);

@@ -1,6 +1,6 @@
 package io.tidemark.broker.sync.port;
 
-import java.util.Locale;
+import io.tidemark.broker.wire.Texts;
 import org.jspecify.annotations.Nullable;
 
 /** What the broker is at one moment, as far as the plug-in is concerned. A change of role starts a new {@code Term}. */
@@ -60,6 +60,6 @@ public final class Role {
 
     /** Returns the name in a report, such as "acting-master". */
     public String label() {
-        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Texts.label(kind);
     }
 }

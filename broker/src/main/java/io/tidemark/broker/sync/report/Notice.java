@@ -1,7 +1,5 @@
 package io.tidemark.broker.sync.report;
 
-import java.util.Locale;
-
 /** The events that an operator must learn of, each with its cause and remedy. docs/operating/alerts.md has the runbook. */
 public enum Notice {
     OTHER_LOG("the broker keeps its own offsets, because Tidemark's refer to another message log. If the store is the"
@@ -62,10 +60,5 @@ public enum Notice {
 
     Notice(String text) {
         this.text = text;
-    }
-
-    /** Returns the name in the log and in Tidemark, such as "other-log". */
-    String kind() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.broker.sync.report;
 
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.RejectedException;
+import io.tidemark.broker.wire.Texts;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.AbstractMap;
@@ -12,16 +13,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Writes {@link Notice}s to the broker's log at once, and to Tidemark when it is reachable. Thread-safe. */
 public final class Notices {
     /** How often a lasting condition is reported again. */
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(10);
-
-    private static final int TEXT_LENGTH_MAX = 1_000;
-    private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
 
     private final PluginLog logger;
     private final LongSupplier nanoClock;
@@ -53,16 +50,10 @@ public final class Notices {
                 return;
             }
             raisedNanos.put(notice, now);
-            unsent.put(notice, printable(text));
-            latest = notice.kind();
+            unsent.put(notice, text);
+            latest = Texts.label(notice);
         }
-        logger.warn("notice=" + notice.kind() + ": " + text);
-    }
-
-    /** Returns a text as Tidemark accepts it. */
-    public static String printable(String text) {
-        String ascii = UNPRINTABLE.matcher(text).replaceAll("?");
-        return ascii.substring(0, Math.min(ascii.length(), TEXT_LENGTH_MAX));
+        logger.warn("notice=" + Texts.label(notice) + ": " + text);
     }
 
     /** Returns the kind of this process's latest notice, or "none". */
@@ -73,30 +64,27 @@ public final class Notices {
     /** Logs an event, and schedules it for Tidemark's history. It raises no alert. */
     public void record(String kind, String text) {
         logger.info(kind + ": " + text);
-        unsentRecords.add(new AbstractMap.SimpleEntry<>(kind, printable(text)));
+        unsentRecords.add(new AbstractMap.SimpleEntry<>(kind, text));
     }
 
     /** Sends what Tidemark does not have yet. */
     public void send(Tidemark tidemark) throws IOException {
         for (Map.Entry<Notice, String> notice = oldest(); notice != null; notice = oldest()) {
-            send(tidemark, notice.getKey().kind(), notice.getValue(), false);
+            send(tidemark, Texts.label(notice.getKey()), notice.getValue(), false);
             synchronized (this) {
                 unsent.remove(notice.getKey());
             }
         }
         while (!unsentRecords.isEmpty()) {
-            send(
-                    tidemark,
-                    unsentRecords.getFirst().getKey(),
-                    unsentRecords.getFirst().getValue(),
-                    true);
+            Map.Entry<String, String> first = unsentRecords.getFirst();
+            send(tidemark, first.getKey(), first.getValue(), true);
             unsentRecords.remove();
         }
     }
 
     private void send(Tidemark tidemark, String kind, String text, boolean informational) throws IOException {
         try {
-            tidemark.note(kind, text, informational);
+            tidemark.note(kind, Texts.printable(text, Texts.SENTENCE_LENGTH_MAX), informational);
         } catch (RejectedException e) {
             if (e.isTransient()) {
                 throw e;

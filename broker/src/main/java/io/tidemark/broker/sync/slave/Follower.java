@@ -77,7 +77,7 @@ final class Follower {
         try {
             follow();
         } catch (RejectedException e) {
-            if (!e.errorKind().equals("UNSUPPORTED")) {
+            if (!e.errorKind.equals("UNSUPPORTED")) {
                 throw e;
             }
             pauseListing();

@@ -3,7 +3,6 @@ package io.tidemark.broker.sync.slave;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.forecast.Rehearsal;
-import io.tidemark.broker.sync.forecast.Repeats;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.journal.StandbyJournal;
 import io.tidemark.broker.sync.lineage.Checkpoint;
@@ -121,14 +120,13 @@ public final class SlaveTerm extends Term {
     public void starting(String row, int queueId) {
         Long later = served.get(row, queueId);
         synchronized (standby) {
-            StoredState state = context.control.changesOffsets() ? null : standby.state();
+            StoredState state = context.control.changesOffsets ? null : standby.state();
             later = state == null ? later : Rows.offset(state.rows.get(row), queueId);
         }
         if (later != null) {
-            context.store.avoided.offerOnce(
-                    row,
-                    queueId,
-                    Repeats.between(context.store.log, row, queueId, context.store.ownOffset(row, queueId), later));
+            Long own = context.store.ownOffset(row, queueId);
+            long repeats = context.store.log.repeats(RowNames.topic(row), queueId, own, later);
+            context.store.avoided.offerOnce(row, queueId, repeats);
             super.starting(row, queueId);
         }
     }

@@ -36,4 +36,13 @@ public final class RowNames {
     public static boolean isStorable(String row) {
         return STORABLE.matcher(row).matches();
     }
+
+    /** Returns the topic whose POP retries a row reads, or else the row's own topic. */
+    public static String sourceTopic(String row) {
+        String topic = topic(row);
+        String prefix = "%RETRY%" + group(row);
+        return topic.startsWith(prefix + '_') || topic.startsWith(prefix + '+')
+                ? topic.substring(prefix.length() + 1)
+                : topic;
+    }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between {@link Row} and maps from queue id to offset. */
@@ -45,12 +46,7 @@ public final class Rows {
     }
 
     public static boolean hasHeld(Row row) {
-        for (int i = 0; i < row.size(); i++) {
-            if (row.held(i)) {
-                return true;
-            }
-        }
-        return false;
+        return IntStream.range(0, row.size()).anyMatch(row::held);
     }
 
     /** Whether a change from Tidemark is a reset, clone or delete, as opposed to a commit. */
@@ -67,6 +63,12 @@ public final class Rows {
     public static @Nullable Long offset(@Nullable Row row, int queueId) {
         int at = indexOf(row, queueId);
         return row == null || at < 0 ? null : row.offset(at);
+    }
+
+    /** Returns a position's offset in the broker's table, or a negative number. */
+    public static long offset(Map<String, ? extends Map<Integer, Long>> table, String row, int queueId) {
+        Map<Integer, Long> positions = table.get(row);
+        return positions == null ? -1 : positions.getOrDefault(queueId, -1L);
     }
 
     /** Whether a change sets or removes a position. */

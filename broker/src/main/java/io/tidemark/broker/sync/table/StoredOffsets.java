@@ -58,10 +58,6 @@ public final class StoredOffsets {
     }
 
     public static void collect(List<Row> rows, Map<String, Row> into) {
-        for (Row row : rows) {
-            if (RowNames.isReplicated(row.key())) {
-                into.put(row.key(), row);
-            }
-        }
+        rows.stream().filter(row -> RowNames.isReplicated(row.key())).forEach(row -> into.put(row.key(), row));
     }
 }

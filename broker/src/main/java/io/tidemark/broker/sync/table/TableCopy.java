@@ -245,11 +245,7 @@ public final class TableCopy {
             }
         }
         if (found != rows.size()) {
-            for (String name : rows.keySet()) {
-                if (!table.containsKey(name)) {
-                    names.add(name);
-                }
-            }
+            rows.keySet().stream().filter(name -> !table.containsKey(name)).forEach(names::add);
         }
         return names;
     }

@@ -34,12 +34,12 @@ public final class Context {
             Environment environment,
             PluginLog logger) {
         this.store = new OwnStore(broker, mode, environment, logger);
-        this.control = Control.of(mode, broker);
+        this.control = new Control(mode, broker);
         this.inbox = new Inbox(control, environment, logger);
         this.environment = environment;
         this.notices = new Notices(logger, environment::nanos);
         this.logger = logger;
-        this.delivery = new HeldDelivery(broker, control.changesOffsets(), logger);
+        this.delivery = new HeldDelivery(broker, control.changesOffsets, logger);
         this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);
         this.connections = connections;
     }

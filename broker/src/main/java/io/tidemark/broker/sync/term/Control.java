@@ -2,97 +2,48 @@ package io.tidemark.broker.sync.term;
 
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;
-import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Mode;
 import java.util.function.Consumer;
 
 /** The ways in which the plug-in changes what its broker does. An observer has none of them. Thread-safe. */
-public interface Control {
-
-    static Control of(Mode mode, Broker broker) {
-        return mode == Mode.OBSERVE ? new Observer(broker.log()) : new Active(broker.offsets(), broker.log());
-    }
-
+public final class Control {
     /** Whether consumers get Tidemark's offsets and resets, and may have to wait for them. */
-    boolean changesOffsets();
+    public final boolean changesOffsets;
+
+    private final Broker broker;
+
+    Control(Mode mode, Broker broker) {
+        this.changesOffsets = mode != Mode.OBSERVE;
+        this.broker = broker;
+    }
 
     /** Removes a row that a master has deleted. */
-    default void remove(String row) {}
+    public void remove(String row) {
+        if (changesOffsets) {
+            broker.offsets().remove(row);
+        }
+    }
 
     /** Saves the table in one of the broker's ways. Returns false if that is left to the broker's timer. */
-    default boolean save(Consumer<BrokerOffsets> way) {
-        return false;
+    public boolean save(Consumer<BrokerOffsets> way) {
+        if (changesOffsets) {
+            way.accept(broker.offsets());
+        }
+        return changesOffsets;
     }
 
-    /** Whether the log is as safe on this broker as it will get, up to a position. Can block on the disk. */
-    boolean isFlushed(long position);
-
-    /** See {@link MessageLog#flushIntervalMillis}. */
-    default int flushIntervalMillis() {
-        return 0;
+    /** Can block on the disk. An observer forces nothing: if a power cut takes its checkpoint, the next master keeps its own offsets. */
+    public boolean isFlushed(long position) {
+        return changesOffsets ? broker.log().isFlushed(position) : broker.log().end() >= position;
     }
 
-    /** See {@link MessageLog#replicate}. */
-    default void replicate() {}
-
-    /** Forces nothing to disk. If a power cut takes its checkpoint, the next master keeps its own offsets. */
-    final class Observer implements Control {
-        private final MessageLog log;
-
-        Observer(MessageLog log) {
-            this.log = log;
-        }
-
-        @Override
-        public boolean changesOffsets() {
-            return false;
-        }
-
-        @Override
-        public boolean isFlushed(long position) {
-            return log.end() >= position;
-        }
+    public int flushIntervalMillis() {
+        return changesOffsets ? broker.log().flushIntervalMillis() : 0;
     }
 
-    /** The full and the strict mode. */
-    final class Active implements Control {
-        private final BrokerOffsets offsets;
-        private final MessageLog log;
-
-        Active(BrokerOffsets offsets, MessageLog log) {
-            this.offsets = offsets;
-            this.log = log;
-        }
-
-        @Override
-        public boolean changesOffsets() {
-            return true;
-        }
-
-        @Override
-        public void remove(String row) {
-            offsets.remove(row);
-        }
-
-        @Override
-        public boolean save(Consumer<BrokerOffsets> way) {
-            way.accept(offsets);
-            return true;
-        }
-
-        @Override
-        public boolean isFlushed(long position) {
-            return log.isFlushed(position);
-        }
-
-        @Override
-        public int flushIntervalMillis() {
-            return log.flushIntervalMillis();
-        }
-
-        @Override
-        public void replicate() {
-            log.replicate();
+    public void replicate() {
+        if (changesOffsets) {
+            broker.log().replicate();
         }
     }
 }

@@ -35,12 +35,12 @@ public final class Inbox {
 
     /** Whether the broker may follow a change that was made in Tidemark. */
     public boolean followsChanges(String row) {
-        return control.changesOffsets() && !deletedTopics.contains(RowNames.topic(row));
+        return control.changesOffsets && !deletedTopics.contains(RowNames.topic(row));
     }
 
     /** Drops the changes of admin tools that these changes made in Tidemark overrule. */
     public void overruleAdmins(Collection<Row> changes) {
-        if (!control.changesOffsets()) {
+        if (!control.changesOffsets) {
             return;
         }
         changes.forEach(resetsInFlight::overrule);

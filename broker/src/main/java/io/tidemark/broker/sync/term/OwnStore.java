@@ -13,12 +13,12 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.TouchedPositions;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Row;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The broker's own log and table, with what the plug-in knows of their origin. Thread-safe. */
@@ -63,7 +63,7 @@ public final class OwnStore {
         } else if (record.isEdited()) {
             mark.renewOnSlave(bucket -> true);
         }
-        if (lost || record.source() == StoreRecord.Source.UNVERSIONED) {
+        if (lost || record.source == StoreRecord.Source.UNVERSIONED) {
             mark.trust(record.id());
         }
     }
@@ -90,9 +90,8 @@ public final class OwnStore {
 
     /** Returns a position's offset in the broker's table, or null. RocketMQ treats a negative offset as absent. */
     public @Nullable Long ownOffset(String row, int queueId) {
-        Map<Integer, Long> live = offsets.rows().get(row);
-        Long offset = live == null ? null : live.get(queueId);
-        return offset == null || offset < 0 ? null : offset;
+        long offset = Rows.offset(offsets.rows(), row, queueId);
+        return offset < 0 ? null : offset;
     }
 
     /** Whether the broker's table has a row that Tidemark would keep. */

@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync.term;
 
-import io.tidemark.broker.sync.forecast.Repeats;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.wire.Row;
@@ -81,8 +80,8 @@ public final class ServedOffsets {
     public void take(String row, int queueId, long offset) {
         remove(row, queueId);
         hasTaken = true;
-        store.avoided.offer(
-                row, queueId, offset, Repeats.between(store.log, row, queueId, store.ownOffset(row, queueId), offset));
+        long repeats = store.log.repeats(RowNames.topic(row), queueId, store.ownOffset(row, queueId), offset);
+        store.avoided.offer(row, queueId, offset, repeats);
         store.offsets.commit(row, queueId, offset);
         lower(row, queueId, offset, Long.MAX_VALUE);
     }

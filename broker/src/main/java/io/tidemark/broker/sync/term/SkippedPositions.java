@@ -46,13 +46,11 @@ public final class SkippedPositions {
 
     /** Returns some of the groups. */
     public List<String> groups() {
-        return rows.isEmpty()
-                ? Collections.emptyList()
-                : rows.keySet().stream()
-                        .map(RowNames::group)
-                        .distinct()
-                        .limit(GROUPS_MAX)
-                        .collect(Collectors.toList());
+        return rows.keySet().stream()
+                .map(RowNames::group)
+                .distinct()
+                .limit(GROUPS_MAX)
+                .collect(Collectors.toList());
     }
 
     public boolean has(String row, int queueId) {

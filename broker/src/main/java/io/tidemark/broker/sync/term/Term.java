@@ -79,13 +79,10 @@ public abstract class Term {
         return null;
     }
 
-    /** Counts what a consumer gains by the offset that it asks for. */
+    /** Reports that a consumer asks for its offset, and counts what it gains. */
     public void starting(String row, int queueId) {
         context.store.avoided.started(row, queueId);
     }
-
-    /** Reports that a consumer gets an offset. */
-    public void serving() {}
 
     /** Prepares a row for a POP request, which reads its offsets from the broker's table. */
     public void beforePop(String row) {}

@@ -97,7 +97,7 @@ class SavedOffsetsTest implements PluginLog {
     }
 
     private StoreRecord.Source nextStart() throws IOException {
-        return new Run().record.source();
+        return new Run().record.source;
     }
 
     @Test
@@ -190,7 +190,7 @@ class SavedOffsetsTest implements PluginLog {
 
         Run next = new Run();
 
-        assertThat(next.record.source()).isEqualTo(StoreRecord.Source.RECORDED);
+        assertThat(next.record.source).isEqualTo(StoreRecord.Source.RECORDED);
         assertThat(next.record.ranUnmerged()).isTrue();
     }
 
@@ -273,7 +273,7 @@ class SavedOffsetsTest implements PluginLog {
         Files.delete(file());
         Files.delete(delayFile());
         Run next = new Run();
-        assertThat(next.record.source()).isEqualTo(StoreRecord.Source.RECORDED);
+        assertThat(next.record.source).isEqualTo(StoreRecord.Source.RECORDED);
 
         saveDelays(30);
         next.save(60).record.update();

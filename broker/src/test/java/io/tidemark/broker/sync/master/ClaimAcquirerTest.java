@@ -51,7 +51,7 @@ class ClaimAcquirerTest extends RulesFixture {
         ClaimAcquirer claimant = new ClaimAcquirer(context.store, context.environment, Role.master(0));
         long token = attempt(claimant).token;
         pass(writesAfterMillis);
-        connection.write(new Write(token, 1, 0, 0, 0, 0, "", List.of()));
+        connection.write(new Write(token, 1, 0, 0, 0, 0, "", List.of(), false));
         attempt(claimant);
         assertThat(claimant.awaitsSilentHolder()).isFalse();
 

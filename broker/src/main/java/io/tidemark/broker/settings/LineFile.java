@@ -1,4 +1,4 @@
-package io.tidemark.broker.replica;
+package io.tidemark.broker.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
