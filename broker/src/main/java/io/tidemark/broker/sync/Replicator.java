@@ -517,10 +517,7 @@ public final class Replicator {
                     isStrict() && !attachWait.isOver() ? Gate.Mode.CLOSED : Gate.Mode.OPEN,
                     context.environment.nanos());
             term.stopping(attachWait.isOver());
-            if (started) {
-                // The next start may lack the plug-in, whatever the broker was doing.
-                context.store.mark.set(TableState.STOPPED);
-            }
+
             wakeAll();
         }
     }

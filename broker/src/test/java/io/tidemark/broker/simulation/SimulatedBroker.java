@@ -1,6 +1,7 @@
 package io.tidemark.broker.simulation;
 
 import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.lineage.TableMark;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.DelayLevels;
@@ -371,12 +372,20 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     /** Lets RocketMQ read the table for a save. The process can die before it writes the file. */
     void beginSave() {
         if (plugin != null) {
-            plugin.beforeSave(() -> world.setup.bug() == Setup.Bug.SAVE_NOT_ANNOUNCED ? Map.of() : tables.own);
+            plugin.beforeSave(() -> world.setup.bug() == Setup.Bug.SAVE_NOT_ANNOUNCED ? Map.of() : toSave().own);
         }
     }
 
     void save() {
         beginSave();
-        store.save(tables);
+        store.save(toSave());
+    }
+
+    private Tables toSave() {
+        Tables file = tables.copy();
+        if (plugin != null) {
+            file.own.computeIfPresent(TableMark.ROW, (name, mark) -> TableMark.asSaved(mark));
+        }
+        return file;
     }
 }

@@ -60,7 +60,7 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
     /** Guarded by itself. */
     private final transient Set<String> copied = new HashSet<>();
 
-    private transient volatile @Nullable SaveListener listener;
+    private transient volatile SaveListener listener = Supplier::get;
 
     private transient volatile BiConsumer<String, Map<Integer, Long>> beforeCopy = (row, positions) -> {};
 
@@ -135,10 +135,7 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
 
     @Override
     public Set<Map.Entry<String, ConcurrentMap<Integer, Long>>> entrySet() {
-        SaveListener saves = Thread.holdsLock(manager) ? listener : null;
-        return saves == null
-                ? super.entrySet()
-                : saves.beforeSave(this::snapshot).entrySet();
+        return Thread.holdsLock(manager) ? listener.beforeSave(this::snapshot).entrySet() : super.entrySet();
     }
 
     /** Reads the mark last, so that it has the stamp of each reset that has ended before its row was read. */
@@ -146,6 +143,7 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
         Map<String, ConcurrentMap<Integer, Long>> rows = new LinkedHashMap<>();
         forEach((name, positions) -> rows.put(name, new ConcurrentHashMap<>(positions)));
         rows.compute(TableMark.ROW, (name, earlier) -> super.get(name));
+        rows.computeIfPresent(TableMark.ROW, (name, mark) -> TableMark.asSaved(mark));
         return rows;
     }
 }

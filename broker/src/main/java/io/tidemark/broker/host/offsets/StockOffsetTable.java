@@ -115,18 +115,21 @@ public final class StockOffsetTable implements BrokerOffsets {
     @Override
     public boolean replace(String row, @Nullable Map<Integer, Long> expected, Map<Integer, Long> next) {
         checkChange(row);
-        ConcurrentMap<Integer, Long> fields = new ConcurrentHashMap<>(next);
+        ConcurrentMap<Integer, Long> fields =
+                savesOnlyCommits ? TableMark.asSaved(next) : new ConcurrentHashMap<>(next);
         if (!fields.equals(table.compute(row, (name, now) -> Objects.equals(now, expected) ? fields : now))) {
             return false;
         }
         if (savesOnlyCommits) {
             // Such a manager may save field by field. The mark is the first field, and must not be ahead of its copy.
-            new TreeMap<>(next).descendingMap().forEach((field, value) -> {
+            Map<Integer, Long> saved = new TreeMap<>(fields).descendingMap();
+            saved.forEach((field, value) -> {
                 if (!value.equals(savedFields.get(field))) {
                     commit(row, field, value);
                 }
             });
-            savedFields = next;
+            savedFields = saved;
+            fields.putAll(next);
         }
         return true;
     }

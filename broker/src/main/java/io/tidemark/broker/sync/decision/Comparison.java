@@ -34,8 +34,9 @@ public final class Comparison {
         // copy.
         boolean yields = witness.sawMaster() && (own == null || ownStamps.of(Stamps.bucket(row)) == Stamps.UNKNOWN);
         // Tidemark also lacks the positions that it has rejected, and those of a table that it has never had.
-        boolean mayBeUnsent =
-                stored == null && !witness.wasDeleted(row) && (evidence.claim.skipped > 0 || !evidence.own.merged);
+        boolean mayBeUnsent = stored == null
+                ? !witness.wasDeleted(row) && (evidence.claim.skipped > 0 || !evidence.own.merged)
+                : !byOthers && own != null && own > stored && evidence.isPastCheckpoint(row, queueId, own);
         return (byOthers && takesAll && !mayBeUnsent ? evidence.facts : evidence.facts(row))
                 .withOffsets(own, stored)
                 .with(Fact.MAY_BE_UNSENT, mayBeUnsent)

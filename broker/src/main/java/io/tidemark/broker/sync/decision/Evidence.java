@@ -163,7 +163,7 @@ public final class Evidence {
                 : facts;
     }
 
-    /** A reset that the broker made without a merge may be later than any of Tidemark's, unless the table began without offsets. */
+    /** A reset that the broker has not sent may be later than any of Tidemark's, unless the table began without offsets. */
     private boolean lacksRevision(boolean hasOwnReset) {
         // Without a lineage, a table whose mark is no higher cannot descend from Tidemark's offsets.
         boolean lacks = log == Log.UNKNOWN
@@ -172,11 +172,19 @@ public final class Evidence {
         return lacks && (!hasOwnReset || table == Table.LOST);
     }
 
-    /** Whether a master has reset one of the bucket's rows before a merge, and Tidemark's offsets do not include that. */
+    /** Whether a master has reset one of the bucket's rows, and Tidemark's offsets do not include that. */
     boolean hasUnsentReset(int bucket) {
         return own.has(TableState.resetFlag(bucket))
                 && order != Table.OLDER
                 && !own.stamps.agree(lineage.stamps, bucket);
+    }
+
+    /** Whether an offset follows a message of this log that Tidemark's offsets do not know. A master without it lowers the offset unasked. */
+    boolean isPastCheckpoint(String row, int queueId, long offset) {
+        String topic = RowNames.topic(row);
+        return log == Log.SAME
+                && messages.clamp(topic, queueId, offset, provenPosition) < offset
+                && messages.contains(topic, queueId, offset, Long.MAX_VALUE);
     }
 
     /** Decides a lower offset in a row whose stamp differs. The broker takes that only if it takes all offsets. */

@@ -15,7 +15,7 @@ final class MarkRow {
     private static final int BRANCH_MARK = 3;
 
     static final int STORE = 4;
-    private static final int FLAGS = 5;
+    static final int FLAGS = 5;
     private static final int SEEN = 6;
 
     /** The branch for which the following fields hold. A plug-in without stamps carries them along on branches of its own. */

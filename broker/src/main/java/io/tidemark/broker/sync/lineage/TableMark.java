@@ -4,6 +4,8 @@ import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.Environment;
 import java.util.BitSet;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -50,6 +52,13 @@ public final class TableMark {
         this.offsets = offsets;
         this.environment = environment;
         this.known = offsets.rows().get(ROW);
+    }
+
+    /** Returns the row in the form that is saved. The next start may lack the plug-in, and its slave may copy the row. */
+    public static ConcurrentMap<Integer, Long> asSaved(Map<Integer, Long> row) {
+        ConcurrentMap<Integer, Long> saved = new ConcurrentHashMap<>(row);
+        saved.computeIfPresent(MarkRow.FLAGS, (field, flags) -> flags | TableState.STOPPED);
+        return saved;
     }
 
     public TableState read() {
@@ -100,7 +109,7 @@ public final class TableMark {
 
     /**
      * Lets a store trust a copied row if it trusted the previous one, unless the row's broker may run without the plug-in: it has
-     * stopped, or has gone back to a mark that it had passed.
+     * loaded the row from disk, which with a jar before 0.7.0 may show only in a mark that it had passed.
      */
     public void inheritTrust(long store) {
         update(copied -> {
@@ -147,9 +156,9 @@ public final class TableMark {
         }
         Stamps stamps = now.stamps.with(buckets, bucket -> stamp);
         // No lineage has a detached branch yet, so the other buckets keep the version that includes their resets.
-        return now.has(TableState.DETACHED)
-                ? now.withResets(stamps, now.lastReset).withFlags(flags)
-                : now.withResets(stamps, new Version(now.version.branch, now.version.mark + LAST_STEP + 1));
+        Version next = new Version(now.version.branch, now.version.mark + LAST_STEP + 1);
+        return now.withResets(stamps, now.has(TableState.DETACHED) ? now.lastReset : next)
+                .withFlags(flags);
     }
 
     /** Records a master's reset, and advances the mark, which makes the publisher read the whole table for the new stamps. */
@@ -197,6 +206,13 @@ public final class TableMark {
             advanceLocally();
         }
         return isUncovered;
+    }
+
+    /** Reports that Tidemark has a mark, and with it the resets before that mark. */
+    public synchronized void sent(long mark) {
+        if (!isReplaced() && read().lastReset.mark <= mark) {
+            clear(TableState.RESET_FLAGS);
+        }
     }
 
     /** Returns the mark to send to Tidemark. */

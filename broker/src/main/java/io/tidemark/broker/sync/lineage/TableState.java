@@ -11,13 +11,13 @@ public final class TableState {
     /** Consumers have committed since the mark, on a broker that was no master. */
     public static final long CHANGED_ON_SLAVE = 4;
 
-    /** The plug-in that wrote the row has stopped, so the broker may be running without it. */
+    /** The row is from disk, or its plug-in has stopped, so the broker may be running without it. */
     public static final long STOPPED = 8;
 
     /** The table was untrusted when a detached branch began, and has not been merged since. */
     public static final long WAS_REPLACED = 16;
 
-    /** One flag for each bucket that was reset on a detached branch, which {@link #lastReset} does not cover. */
+    /** One flag for each bucket with a reset that has not been sent. On a detached branch, {@link #lastReset} does not cover those. */
     static final long RESET_FLAGS = 0xffff_ffffL << Short.SIZE;
 
     /** The {@link #lastReset} of a reset or edit that no master has made, so that no lineage includes it. */

@@ -447,6 +447,7 @@ final class Publisher {
             store.record.setMerged();
         }
         durableMark = scannedMark;
+        store.mark.sent(durableMark);
         skipped.respond(current.waiters);
     }
 
