@@ -42,15 +42,18 @@ enum Setting {
                 .orElse(SERVERS);
     }
 
-    static boolean resemblesAny(String name) {
-        return Arrays.stream(values()).anyMatch(setting -> setting.resembles(name));
+    /** Rules out nearly all of a broker's hundreds of settings cheaply. Two typing errors leave one of three parts of the prefix intact. */
+    static boolean mayResembleAny(String name) {
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        return lowerCase.contains("tid") || lowerCase.contains("ema") || lowerCase.contains("rk");
     }
 
-    /** Returns whether a name is this setting's, apart from case, punctuation and up to two typing errors. */
-    private boolean resembles(String name) {
+    /** Returns whether a name is a setting's, apart from case, punctuation and up to two typing errors. */
+    static boolean resemblesAny(String name) {
         String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
-        // The lengths rule out most of a broker's hundreds of settings.
-        return Math.abs(letters.length() - key.length()) <= 2 && distance(letters, key.toLowerCase(Locale.ROOT)) <= 2;
+        return Arrays.stream(values())
+                .filter(setting -> Math.abs(letters.length() - setting.key.length()) <= 2)
+                .anyMatch(setting -> distance(letters, setting.key.toLowerCase(Locale.ROOT)) <= 2);
     }
 
     /** Returns the Levenshtein distance. */

@@ -35,6 +35,9 @@ final class SettingValues {
     SettingValues(Properties brokerConf, Properties system) {
         this.system = system;
         for (String written : brokerConf.stringPropertyNames()) {
+            if (!Setting.mayResembleAny(written)) {
+                continue;
+            }
             String key = trim(written);
             if (Arrays.stream(Setting.values()).anyMatch(setting -> setting.key.equals(key))) {
                 this.brokerConf.setProperty(key, brokerConf.getProperty(written));
@@ -43,7 +46,8 @@ final class SettingValues {
             }
         }
         for (String name : system.stringPropertyNames()) {
-            if (Setting.resemblesAny(name)
+            if (Setting.mayResembleAny(name)
+                    && Setting.resemblesAny(name)
                     && Arrays.stream(Setting.values()).noneMatch(setting -> setting.property.equals(name))) {
                 addMisspelt("-D", name, system.getProperty(name));
             }

@@ -1,11 +1,11 @@
 package io.tidemark.broker.host.release;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** A class of RocketMQ that has {@link Symbol symbols}, under each name that it has in some release or mode. A subclass follows its base. */
+@SuppressWarnings("ImmutableEnumChecker") // only the constructor changes the list
 enum Owner {
     BROKER("broker.BrokerController"),
     BROKER_CONFIG("common.BrokerConfig"),
@@ -72,27 +72,25 @@ enum Owner {
             "protocol.header.GetMaxOffsetResponseHeader",
             "protocol.header.SearchOffsetResponseHeader");
 
-    private final String names;
+    /** Those of the classes that the running release has. */
+    final List<Class<?>> classes = new ArrayList<>();
+
+    private final String newestName;
 
     Owner(String... names) {
-        this.names = String.join(" ", names);
-    }
-
-    /** Returns those of the classes that the running release has. The protocol's classes moved in RocketMQ 5.1. */
-    List<Class<?>> classes() {
-        return Stream.of(names.split(" ", -1))
-                .flatMap(name -> name.startsWith("protocol.")
-                        ? Stream.of("common." + name, "remoting." + name)
-                        : Stream.of(name))
-                .map(name ->
-                        (name.startsWith("dledger.") ? "io.openmessaging.storage." : "org.apache.rocketmq.") + name)
-                .map(Declarations::load)
-                .filter(Objects::nonNull)
-                .collect(Collectors.toList());
+        newestName = names[names.length - 1];
+        for (String name : names) {
+            String root = name.startsWith("dledger.") ? "io.openmessaging.storage." : "org.apache.rocketmq.";
+            // The protocol's classes moved in RocketMQ 5.1.
+            for (String module :
+                    name.startsWith("protocol.") ? new String[] {"common.", "remoting."} : new String[] {""}) {
+                Optional.ofNullable(Declarations.load(root + module + name)).ifPresent(classes::add);
+            }
+        }
     }
 
     @Override
     public String toString() {
-        return names.substring(names.lastIndexOf('.') + 1);
+        return newestName.substring(newestName.lastIndexOf('.') + 1);
     }
 }

@@ -3,13 +3,16 @@ package io.tidemark.broker.host.release;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.rocketmq.common.MQVersion;
 
 /** A release of RocketMQ. Immutable. */
 public final class RocketMqVersion {
     /** The releases that the scenarios run. */
     private static final List<String> TESTED = Arrays.asList("4.9.3", "4.9.7", "5.1.4", "5.3.3", "5.5.0", "5.5.1");
+
+    private static final Pattern NUMBERS = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)(\\..*)?");
 
     public final String name;
 
@@ -33,11 +36,11 @@ public final class RocketMqVersion {
     }
 
     private static long rank(String release) {
-        return release.matches("\\d+\\.\\d+\\.\\d+(\\..*)?")
-                ? Stream.of(release.split("\\.", -1))
-                        .limit(3)
-                        .mapToLong(Long::parseLong)
-                        .reduce(0, (high, low) -> 1_000 * high + low)
+        Matcher numbers = NUMBERS.matcher(release);
+        return numbers.matches()
+                ? 1_000_000 * Long.parseLong(numbers.group(1))
+                        + 1_000 * Long.parseLong(numbers.group(2))
+                        + Long.parseLong(numbers.group(3))
                 : Long.MAX_VALUE;
     }
 

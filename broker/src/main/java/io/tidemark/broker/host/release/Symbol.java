@@ -16,8 +16,6 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,7 +137,7 @@ public enum Symbol {
     DELAY_OFFSETS(DELAY_LEVELS, Owner.SCHEDULE, "offsetTable"),
     DELAYS(DELAY_LEVELS, Owner.SCHEDULE, "delayLevelTable"),
     DELAY_EXECUTOR(DELAY_LEVELS, Owner.SCHEDULE, "deliverExecutorService"),
-    NEW_DELIVERY(DELAY_LEVELS, Owner.DELIVERY, "new(ScheduleMessageService, int, long)"),
+    NEW_DELIVERY(DELAY_LEVELS, Owner.DELIVERY, "<init>(ScheduleMessageService, int, long)"),
 
     ACKS(POP_RETRIES, Owner.BROKER, "ackMessageProcessor"),
     REVIVE_TOPIC(POP_RETRIES, Owner.ACKS, "reviveTopic"),
@@ -199,15 +197,12 @@ public enum Symbol {
         this.mechanism = mechanism;
         this.since = since;
         this.label = owner + "." + names;
-        for (Class<?> type : owner.classes()) {
-            Optional<AccessibleObject> found = Stream.of(names.split("\\|", -1))
-                    .map(name -> Declarations.find(type, name))
-                    .filter(Objects::nonNull)
-                    .findFirst();
-            if (found.isPresent()) {
-                found.get().setAccessible(true);
+        for (Class<?> type : owner.classes) {
+            AccessibleObject found = Declarations.find(type, names.split("\\|", -1));
+            if (found != null) {
+                found.setAccessible(true);
                 types.add(type);
-                declarations.add(found.get());
+                declarations.add(found);
             } else if (!type.isInterface()) {
                 types.clear();
                 declarations.clear();
