@@ -22,10 +22,8 @@ public record FullDledgerFile() implements Scenario {
 
     private static final int MESSAGES = 800_000;
     private static final int BATCH = 1_000;
-    private static final int STARTS = 3;
+    private static final int STARTS = 7;
     private static final double RATIO_TARGET = 1.1;
-
-    private record Result(long startMillis, long lacking) {}
 
     @Override
     public String name() {
@@ -40,21 +38,34 @@ public record FullDledgerFile() implements Scenario {
     @Override
     public void run(Stage stage) throws Exception {
         stage.start(1);
-        Result stock = measure(stage.side(BrokerKind.STOCK));
-        Result plugin = measure(stage.side(BrokerKind.PLUGIN));
+        Side stock = stage.side(BrokerKind.STOCK);
+        Side plugin = stage.side(BrokerKind.PLUGIN);
+        Broker without = fillAndStop(stock);
+        Broker with = fillAndStop(plugin);
+        // The sides take turns, because the machine's speed changes by more than the target allows.
+        double[] ratios = new double[STARTS];
+        for (int start = 0; start < STARTS; start++) {
+            long stockMillis = startMillis(without);
+            long pluginMillis = startMillis(with);
+            stage.report().note("a start takes %d ms of CPU time against %d".formatted(pluginMillis, stockMillis));
+            ratios[start] = (double) pluginMillis / stockMillis;
+        }
+        Arrays.sort(ratios);
+        double median = ratios[STARTS / 2];
         stage.report()
                 .target(
-                        "a clean start takes %d ms of CPU time against %d"
-                                .formatted(plugin.startMillis(), stock.startMillis()),
-                        plugin.startMillis() <= RATIO_TARGET * stock.startMillis());
+                        "a clean start takes %d %% of stock's CPU time".formatted(Math.round(100 * median)),
+                        median <= RATIO_TARGET);
+        long stockLacks = lackingAfterCrash(stock, without);
+        long pluginLacks = lackingAfterCrash(plugin, with);
         stage.report()
                 .require(
                         "after a crash, the queues lack %d of %d messages, and %d on stock"
-                                .formatted(plugin.lacking(), MESSAGES, stock.lacking()),
-                        plugin.lacking() == 0 && stock.lacking() > 0);
+                                .formatted(pluginLacks, MESSAGES, stockLacks),
+                        pluginLacks == 0 && stockLacks > 0);
     }
 
-    private static Result measure(Side side) throws Exception {
+    private static Broker fillAndStop(Side side) throws Exception {
         Broker member = new Replication.DLedger(Distribution.V5_3, Intervals.DEFAULT, 1)
                 .installMembers(side)
                 .get(0);
@@ -65,16 +76,21 @@ public record FullDledgerFile() implements Scenario {
         side.createTopicAndGroup(member);
         fill(side, member);
 
-        long[] millis = new long[STARTS];
-        for (int start = 0; start < STARTS; start++) {
-            member.stop();
-            member.launch();
-            member.awaitStarted();
-            millis[start] = CpuTime.ofProcess(member.process().process().pid()).toMillis();
-            member.awaitAttachedIfConfigured();
-        }
-        Arrays.sort(millis);
-        side.stage().report().note(side.name() + ": starts of " + Arrays.toString(millis) + " ms");
+        member.stop();
+        return member;
+    }
+
+    private static long startMillis(Broker member) throws Exception {
+        member.launch();
+        member.awaitStarted();
+        long millis = CpuTime.ofProcess(member.process().process().pid()).toMillis();
+        member.awaitAttachedIfConfigured();
+        member.stop();
+        return millis;
+    }
+
+    private static long lackingAfterCrash(Side side, Broker member) throws Exception {
+        member.start();
 
         member.kill();
         member.start();
@@ -82,7 +98,7 @@ public record FullDledgerFile() implements Scenario {
         member.awaitDispatched();
         long lacking = MESSAGES - queued(side, member);
         member.kill();
-        return new Result(millis[STARTS / 2], lacking);
+        return lacking;
     }
 
     private static void fill(Side side, Broker member) throws Exception {
