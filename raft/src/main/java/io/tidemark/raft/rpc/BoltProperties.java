@@ -20,6 +20,9 @@ public final class BoltProperties {
         // it has held: 130 MB of a leader's heap after 30 minutes of full load. Allocating new buffers has no
         // measurable cost.
         setDefault("jraft.max_collector_size_per_thread", "0");
+        // bolt's two own pools serve only pings and the heartbeats of idle connections. Each of those would add a
+        // thread, up to 40.
+        setDefault("bolt.tp.min", "2");
         // Sends bolt's log to the node's logger instead of to files under the home directory.
         setDefault("sofa.middleware.log.disable", "true");
     }
