@@ -154,8 +154,9 @@ public final class ClusterGuard {
     private synchronized ClusterChoice choose(List<Vote> found) {
         ClusterChoice next = choice.next(found);
         if (!choice.clusterId.isEmpty() && !next.clusterId.isEmpty() && !next.clusterId.equals(choice.clusterId)) {
-            warnings.accept("tidemarkServers now leads to clusterId=" + next.clusterId + " instead of "
-                    + choice.clusterId + "; unless Tidemark was restored or rebuilt, check that setting");
+            warnings.accept(
+                    "tidemarkServers now leads to clusterId=" + next.clusterId + " instead of " + choice.clusterId
+                            + "; unless Tidemark was restored or rebuilt, check that setting and the store's tidemark.cluster");
         }
         long agreeing = found.stream()
                 .filter(vote -> vote.node.clusterId.equals(next.clusterId))

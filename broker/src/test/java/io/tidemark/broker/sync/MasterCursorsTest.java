@@ -2,11 +2,13 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.master.MasterTerm;
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.OwnService;
 import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.term.Context;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,18 @@ class MasterCursorsTest extends TermFixture {
         assertThat(start(broker).run(4).term.status.token).isPositive();
 
         assertThat(published()).containsEntry("half", STORED);
+    }
+
+    @Test
+    void aServiceThatBeganBeforeTheRoleWasKnownIsReportedAsLate() {
+        FakeBroker broker = crashed();
+        new Service(broker, new Cursor(5, 5));
+        Context context = contextOf(broker);
+        context.delivery.release(DelayOffsets.NONE);
+
+        new Running(broker, context, null).run(1);
+
+        assertThat(tidemark.notices).containsExactly("late-load");
     }
 
     @Test

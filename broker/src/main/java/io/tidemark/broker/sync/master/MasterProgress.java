@@ -37,9 +37,6 @@ final class MasterProgress {
     private final long startedNanos;
     private volatile DelayOffsets taken = DelayOffsets.NONE;
 
-    /** Whether the next merge is the first since the broker began to deliver. */
-    private boolean isFirst;
-
     /** The broker's offsets when it last delivered in this term. */
     private DelayOffsets own = DelayOffsets.NONE;
 
@@ -60,7 +57,6 @@ final class MasterProgress {
         this.environment = environment;
         this.role = role;
         this.cursors = new MasterCursors(store.broker, delivery.services, notices, role);
-        this.isFirst = delivery.begun() == null;
         this.startedNanos = environment.nanos();
         this.writtenNanos = startedNanos;
     }
@@ -77,6 +73,7 @@ final class MasterProgress {
             return;
         }
         preload(evidence);
+        boolean isFirst = delivery.countMerge();
         DelayOffsets begun = delivery.begun();
         if (isFirst && begun != null && taken.leadOver(begun) > 0 && !role.isActing()) {
             late = true;
@@ -84,8 +81,7 @@ final class MasterProgress {
                     Notice.LATE_LOAD,
                     "repeatedDelayedMessages=" + taken.leadOver(begun) + " address=" + store.broker.address());
         }
-        isFirst = false;
-        hasDeclined |= cursors.take(evidence);
+        hasDeclined |= cursors.take(evidence, isFirst);
         Notice objection = evidence.objection();
         onLoaded.add(loaded -> {
             long declined = loaded == null

@@ -18,9 +18,6 @@ public final class MasterCursors {
     private final Notices notices;
     private final Role role;
 
-    /** Whether the services start in this term. */
-    private final boolean starts;
-
     private volatile Cursors taken = Cursors.NONE;
 
     /** The taken cursors that the services have not reached yet. */
@@ -34,7 +31,6 @@ public final class MasterCursors {
         this.services = services;
         this.notices = notices;
         this.role = role;
-        this.starts = services.begun() == null;
     }
 
     /** Takes what the evidence of an earlier state proves. */
@@ -58,14 +54,14 @@ public final class MasterCursors {
      *
      * @return whether Tidemark has a later cursor that the evidence does not prove
      */
-    public boolean take(Evidence evidence) {
+    public boolean take(Evidence evidence, boolean followsStart) {
         if (merged) {
             return false;
         }
         preload(evidence);
         merged = true;
         Cursors begun = services.begun();
-        if (starts && begun != null && !role.isActing()) {
+        if (followsStart && begun != null && !role.isActing()) {
             late = report(Notice.LATE_LOAD, taken.aheadOf(begun));
         }
         Cursors stored = Cursors.of(services.all(), evidence.lineage.cursors::get);

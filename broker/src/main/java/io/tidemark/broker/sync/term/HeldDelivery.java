@@ -5,6 +5,7 @@ import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.progress.HeldServices;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ public final class HeldDelivery {
 
     private volatile @Nullable DelayOffsets loaded;
     private volatile @Nullable DelayOffsets begun;
+
+    private final AtomicBoolean merged = new AtomicBoolean();
 
     HeldDelivery(Broker broker, boolean holds, PluginLog logger) {
         this.levels = broker.delayLevels();
@@ -71,8 +74,14 @@ public final class HeldDelivery {
         services.release();
     }
 
+    /** Reports a merge. Returns whether it is the first since the broker's start or promotion, which can take several terms. */
+    public boolean countMerge() {
+        return !merged.getAndSet(true);
+    }
+
     /** Reports that the broker has become a slave, which delivers nothing. */
     public void stopped() {
+        merged.set(false);
         loaded = null;
         begun = null;
         services.stopped();
