@@ -84,6 +84,10 @@ final class AttachWait {
         context.delivery.services.advance(taken.cursors);
         if (isOverdue(heldNanos, nanos) || (role.isMaster() && over)) {
             context.delivery.release(taken.delays);
+            if (role.equals(Role.SLAVE)) {
+                // The wait has outlasted its master's term, and says nothing about the next.
+                context.delivery.stopped();
+            }
         }
     }
 
