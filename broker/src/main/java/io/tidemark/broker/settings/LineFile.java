@@ -42,12 +42,15 @@ public final class LineFile {
         }
     }
 
-    public void write(Collection<String> lines) {
+    /** Returns whether it has succeeded. */
+    public boolean write(Collection<String> lines) {
         try {
             Path written = Files.write(file.resolveSibling(file.getFileName() + ".tmp"), lines, UTF_8);
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+            return true;
         } catch (IOException e) {
             warnings.accept("cannot write " + file + ", so after a restart " + consequence + ": " + e);
+            return false;
         }
     }
 }

@@ -517,7 +517,6 @@ public final class Replicator {
                     isStrict() && !attachWait.isOver() ? Gate.Mode.CLOSED : Gate.Mode.OPEN,
                     context.environment.nanos());
             term.stopping(attachWait.isOver());
-
             wakeAll();
         }
     }

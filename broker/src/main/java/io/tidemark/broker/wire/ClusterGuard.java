@@ -138,9 +138,8 @@ public final class ClusterGuard {
             found.stream()
                     .filter(vote -> !vote.node.clusterId.equals(next.clusterId))
                     .forEach(vote -> problems.add(whyUnused(vote.server, vote.node, next)));
-            if (!next.text().equals(saved)) {
+            if (!next.text().equals(saved) && file.write(Collections.singleton(next.text()))) {
                 saved = next.text();
-                file.write(Collections.singleton(saved));
             }
             problems.stream().filter(problem -> !warned.contains(problem)).forEach(warnings);
             warned = problems;

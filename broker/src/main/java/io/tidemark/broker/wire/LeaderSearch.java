@@ -47,7 +47,6 @@ final class LeaderSearch {
      * @param question creates a request to which a follower responds with the field {@code follower}
      */
     LeaderSearch(IntFunction<NodeSocket> connect, Supplier<Request> question, LongSupplier nanoTime) {
-
         this.connect = connect;
         this.question = question;
         this.nanoTime = nanoTime;

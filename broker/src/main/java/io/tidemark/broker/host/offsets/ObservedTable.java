@@ -3,7 +3,9 @@ package io.tidemark.broker.host.offsets;
 import io.tidemark.broker.sync.lineage.TableMark;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -60,7 +62,7 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
     /** Guarded by itself. */
     private final transient Set<String> copied = new HashSet<>();
 
-    private transient volatile SaveListener listener = Supplier::get;
+    private transient volatile @Nullable SaveListener listener;
 
     private transient volatile BiConsumer<String, Map<Integer, Long>> beforeCopy = (row, positions) -> {};
 
@@ -135,7 +137,28 @@ final class ObservedTable extends ConcurrentHashMap<String, ConcurrentMap<Intege
 
     @Override
     public Set<Map.Entry<String, ConcurrentMap<Integer, Long>>> entrySet() {
-        return Thread.holdsLock(manager) ? listener.beforeSave(this::snapshot).entrySet() : super.entrySet();
+        if (!Thread.holdsLock(manager)) {
+            return super.entrySet();
+        }
+        SaveListener saves = listener;
+        return saves == null ? new LiveSave() : saves.beforeSave(this::snapshot).entrySet();
+    }
+
+    /** The rows of a save to RocksDB. A snapshot would write a row again that is deleted meanwhile. */
+    private final class LiveSave extends AbstractSet<Map.Entry<String, ConcurrentMap<Integer, Long>>> {
+        @Override
+        public Iterator<Map.Entry<String, ConcurrentMap<Integer, Long>>> iterator() {
+            return view.entrySet().stream()
+                    .map(row -> row.getKey().equals(TableMark.ROW)
+                            ? new SimpleEntry<>(TableMark.ROW, TableMark.asSaved(row.getValue()))
+                            : row)
+                    .iterator();
+        }
+
+        @Override
+        public int size() {
+            return view.size();
+        }
     }
 
     /** Reads the mark last, so that it has the stamp of each reset that has ended before its row was read. */

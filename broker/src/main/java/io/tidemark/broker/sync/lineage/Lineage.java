@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
  * Tidemark keeps it as text, whose syntax is in docs/internals/broker-plugin.md. Immutable.
  */
 public final class Lineage {
-
     private static final int LENGTH_MAX = 1_024;
     private static final int VERSIONS_MAX = 6;
     private static final int CLUSTER_LENGTH_MAX = 127;
