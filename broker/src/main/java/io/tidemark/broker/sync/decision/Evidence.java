@@ -81,6 +81,7 @@ public final class Evidence {
     /** How the table would relate to Tidemark's offsets if it were trusted. */
     private final Table order;
 
+    private final boolean isSuccessor;
     private final boolean lacksPopRecords;
     private final MessageLog messages;
     private final String cluster;
@@ -119,7 +120,7 @@ public final class Evidence {
         }
         lacksPopRecords = stored.localPopRecords && stored.store != store.id();
         order = order();
-        boolean isSuccessor = log == Log.SAME && lineage.store != store.id();
+        isSuccessor = log == Log.SAME && lineage.store != store.id();
         uncopied = isSuccessor ? broker.catalog().uncopied(rows, lineage.popModes) : Collections.emptySet();
         boolean trusted = own.store == store.id() && !store.isOlderThan(lineage);
         table = !trusted ? Table.REPLACED : lacksPopRecords ? Table.LACKS_POP_RECORDS : order;
@@ -179,10 +180,10 @@ public final class Evidence {
                 && !own.stamps.agree(lineage.stamps, bucket);
     }
 
-    /** Whether an offset follows a message of this log that Tidemark's offsets do not know. A master without it lowers the offset unasked. */
+    /** Whether an offset follows a message of this log that another store's master may have lacked. That master would lower it unasked. */
     boolean isPastCheckpoint(String row, int queueId, long offset) {
         String topic = RowNames.topic(row);
-        return log == Log.SAME
+        return isSuccessor
                 && messages.clamp(topic, queueId, offset, provenPosition) < offset
                 && messages.contains(topic, queueId, offset, Long.MAX_VALUE);
     }
