@@ -13,24 +13,34 @@ import java.util.stream.Stream;
 /** What a running JVM occupies. Needs Linux. */
 record Footprint(long heapBytes, long residentBytes, long threads, long openFiles, long diskBytes) {
 
+    /** Only every fourth full collection of the serial collector leaves no dead space, which a histogram counts. */
+    private static final int COLLECTIONS = 4;
+
     /** Makes the JVM collect its garbage first. */
     static Footprint of(long pid, Path data) throws IOException {
-        String histogram = EndedProgram.of(List.of(
-                        JavaRuntime.current().home().resolve("bin/jcmd").toString(),
-                        Long.toString(pid),
-                        "GC.class_histogram"))
-                .requireSuccess();
+        long heapBytes = liveBytes(pid);
         String status = Files.readString(Path.of("/proc/" + pid + "/status"));
         // du fails if a file goes meanwhile, but still prints the sum.
         String usage = EndedProgram.of(List.of("du", "-sk", data.toString())).said();
         try (Stream<Path> files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
             return new Footprint(
-                    number(histogram, "Total +\\d+"),
+                    heapBytes,
                     number(status, "VmRSS:") << 10,
                     number(status, "Threads:"),
                     files.count(),
                     number(usage, "") << 10);
         }
+    }
+
+    private static long liveBytes(long pid) throws IOException {
+        String jcmd = JavaRuntime.current().home().resolve("bin/jcmd").toString();
+        long least = Long.MAX_VALUE;
+        for (int collection = 0; collection < COLLECTIONS; collection++) {
+            String histogram = EndedProgram.of(List.of(jcmd, Long.toString(pid), "GC.class_histogram"))
+                    .requireSuccess();
+            least = Math.min(least, number(histogram, "Total +\\d+"));
+        }
+        return least;
     }
 
     private static long number(String text, String label) {
