@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.soak;
 
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -48,12 +49,17 @@ public record Soak(Duration length) implements Scenario {
         Broker master = replicas.awaitMaster();
         List<Broker> members = List.of(master, replicas.others(master).get(0));
 
+        LocalCluster cluster = stage.tidemark().cluster();
         Map<String, List<Footprint>> series = new LinkedHashMap<>();
         Deque<Tenant> tenants = new ArrayDeque<>();
         AtomicLong received = new AtomicLong();
         Instant start = Instant.now();
         int topics = 0;
         for (int sample = 1; sample <= SAMPLES; sample++) {
+            // A node keeps the threads of its first leadership. The last leader stays, so that its leaks can show.
+            if (sample <= cluster.nodes().size()) {
+                cluster.makeLeader(cluster.nodes().get(sample - 1));
+            }
             while (Instant.now().isBefore(start.plus(length.multipliedBy(sample).dividedBy(SAMPLES)))) {
                 tenants.add(new Tenant("topic-" + topics++, members, stage.nameServer(), received));
                 if (tenants.size() > TENANTS) {
@@ -61,7 +67,7 @@ public record Soak(Duration length) implements Scenario {
                 }
                 use(tenants);
             }
-            footprints(stage, members).forEach((process, footprint) -> {
+            footprints(cluster, members).forEach((process, footprint) -> {
                 series.computeIfAbsent(process, first -> new ArrayList<>()).add(footprint);
                 stage.report().note(process + ": " + footprint.inWords());
             });
@@ -89,9 +95,9 @@ public record Soak(Duration length) implements Scenario {
         }
     }
 
-    private static Map<String, Footprint> footprints(Stage stage, List<Broker> members) throws IOException {
+    private static Map<String, Footprint> footprints(LocalCluster cluster, List<Broker> members) throws IOException {
         Map<String, Footprint> all = new LinkedHashMap<>();
-        for (ClusterNode node : stage.tidemark().cluster().nodes()) {
+        for (ClusterNode node : cluster.nodes()) {
             all.put(node.name(), Footprint.of(node.pid(), node.data()));
         }
         for (Broker member : members) {
