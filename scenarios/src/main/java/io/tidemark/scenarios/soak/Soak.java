@@ -45,6 +45,7 @@ public record Soak(Duration length) implements Scenario {
         stage.start(3, Distribution.V5_5_1, replication.nameServerSettings());
         Side side = stage.side(BrokerKind.PLUGIN);
         side.setForPlugin("timerWheelEnable", true); // a topic's deletion needs it
+        side.setForPlugin("timerFlushIntervalMs", 30_000); // each flush compares the whole wheel, although it is empty
         ReplicaSet replicas = new ReplicaSet(side, replication);
         Broker master = replicas.awaitMaster();
         List<Broker> members = List.of(master, replicas.others(master).get(0));
