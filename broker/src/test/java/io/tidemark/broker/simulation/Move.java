@@ -52,6 +52,10 @@ record Move(
         return new Move(id, kind, offset, logEnd, passed, all);
     }
 
+    Move at(long otherOffset) {
+        return new Move(id, kind, otherOffset, logEnd, passed, resets);
+    }
+
     boolean rewinds() {
         return kind == Kind.RESET || kind == Kind.CORRECTION;
     }

@@ -162,10 +162,8 @@ final class Replicas {
     private void copyOffsets(SimulatedBroker from, SimulatedBroker to) {
         world.trace(() -> to.host.name + " copies the offsets of " + from.host.name);
         Tables copy = from.tables.copy();
-        // The twin gets a delete made in Tidemark only with the next consumer, but has no row to copy until then.
-        copy.twin.entrySet().removeIf(twin -> world.oracle.resets.deletes(twin.getKey(), twin.getValue()));
+        world.oracle.resets.copying(from, copy, to.host);
         world.oracle.stock.copying(copy, to.tables);
-        world.oracle.resets.copied(to.host);
         to.tables.putAll(copy);
         to.copied.addAll(copy.own.keySet());
         to.tables.ancestry.era = to.plugin == null ? Ancestry.FOREIGN : to.tables.ancestry.era;

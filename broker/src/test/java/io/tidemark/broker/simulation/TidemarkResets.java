@@ -135,8 +135,16 @@ final class TidemarkResets {
         }
     }
 
-    void copied(Host slave) {
-        resets.forEach(reset -> reset.uncopied.remove(slave));
+    /** A master's twin gets a reset or delete only with the next consumer, but a stock slave would copy it before. */
+    void copying(SimulatedBroker master, Tables copy, Host slave) {
+        copy.twin.entrySet().removeIf(twin -> deletes(twin.getKey(), twin.getValue()));
+        for (Reset reset : resets) {
+            reset.uncopied.remove(slave);
+            if (reset.move.offset() != null && isCertain(reset, master)) {
+                // Without the reset's id, so that the next consumer must still follow it.
+                copy.twin.put(reset.position, copy.twin(reset.position).at(reset.lowest));
+            }
+        }
     }
 
     void doubt(Position position) {
@@ -174,6 +182,11 @@ final class TidemarkResets {
 
     void stored(Position position, Move move) {
         of(position).forEach(reset -> reset.released |= move.resets().contains(reset.move.id()));
+    }
+
+    /** Whether a broker's table must have the reset now. */
+    private boolean isCertain(Reset reset, SimulatedBroker broker) {
+        return !reset.answered && !reset.inDoubt && hasArrived(reset, broker);
     }
 
     private boolean hasArrived(Reset reset, SimulatedBroker broker) {
@@ -223,7 +236,7 @@ final class TidemarkResets {
                 ? null
                 : (Long) Math.min(reset.lowest, start.queue().size());
         // Before the reset has arrived, the consumer may be at its offset by chance.
-        boolean certain = !reset.answered && !reset.inDoubt && hasArrived(reset, broker);
+        boolean certain = isCertain(reset, broker);
         Move move = world.oracle.move(broker.tables, broker.store, start.position(), Move.Kind.RESET, lowest);
         world.oracle.stock.reset(
                 broker.store,
