@@ -6,7 +6,17 @@ import org.apache.rocketmq.client.impl.consumer.MQConsumerInner;
 /**
  * Detects whether the caller is a consumer's shutdown. RocketMQ's consumers never close their offset store. Their
  * shutdown persists one last time on an application thread, through the same method that the scheduler calls every 5 s.
- * The scheduler must not block, but a shutdown must, or the last offsets would be lost when the process exits.
+ * The scheduler must not block, but a shutdown must, or the last offsets would be lost when the process exits
+ * (apache/rocketmq#3143).
+ *
+ * <p>It reads the call stack, because the alternatives fail:
+ *
+ * <ul>
+ *   <li>The consumer's state stays {@code RUNNING} until its shutdown has finished.
+ *   <li>An {@code RPCHook} would have to be passed to the consumer's constructor.
+ *   <li>Blocking on every other thread would block the lite pull consumer's {@code commit} with its lock held.
+ *   <li>Frameworks would never call a separate {@code close} method.
+ * </ul>
  */
 final class ConsumerShutdown {
 

@@ -8,6 +8,10 @@ import org.apache.rocketmq.common.message.MessageQueue;
 /**
  * Detects that a queue was rewritten below a committed offset, because its topic was re-created or its broker lost the
  * tail of its log. A consumer cannot have consumed a message that was stored after its commit. Blocks on the broker.
+ *
+ * <p>It searches by time first, and pulls a message only as proof, because a 5.x broker delivers a pending reset to the
+ * first pull only. Detection uses the latest possible time of the commit, or every handover of a busy queue would re-read
+ * two seconds. The resume point uses the earliest.
  */
 final class RewriteCheck {
 
@@ -60,7 +64,7 @@ final class RewriteCheck {
             if (stored <= broker.start(mq)) {
                 return Finding.INTACT;
             }
-            // The search can return an older message, so only the message's own time is proof.
+            // A 4.9 broker's search can return an older message, so only the message's own time is proof.
             Optional<Long> lastMillis = broker.storeMillis(mq, stored - 1);
             if (lastMillis.isEmpty()) {
                 return Finding.REDIRECTED;
