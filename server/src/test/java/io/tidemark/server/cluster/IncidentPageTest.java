@@ -91,7 +91,10 @@ class IncidentPageTest {
                     .isZero();
             browser.awaitText("#bookmarks", "--to-bookmark release");
             // The chart has its points, and leaves the present rates to the figures above it.
-            browser.awaitText("#traffic-value", "\u00a0");
+            await().atMost(ClusterNode.PATIENCE).untilAsserted(() -> {
+                reportStuckQueue(client, token, sequence.incrementAndGet());
+                assertThat(browser.text("#traffic-value")).contains("\u00a0");
+            });
             browser.awaitText("#chart-limits", "The numbered lines are the events below. History begins on");
             String label = browser.text("#events td").split("[.]", 2)[0];
             assertThat(browser.evaluate("return document.getElementById('traffic-chart').dataset.marks")
