@@ -39,7 +39,7 @@ check_copy() {
         refuse "$here is incomplete or damaged. Copy it again. If you have changed that file on purpose, delete its line in checksums."
 }
 
-# The record has the ids of a site and of one run of bin/site. The scripts of 0.6.0 expect only the first, so they refuse too.
+# The record has the ids of a site and of one run of bin/site. A node's script of 0.6.0 expects only the first, so it refuses too.
 check_run() { # RECORD
     local run
     read -r _ run <"$1"
