@@ -145,6 +145,10 @@ public final class SiteUnderSystemd implements Scenario {
         systemctl stop tidemark@n3
         mv /opt/$(readlink /opt/tidemark) /opt/tidemark-0.6.0
         ln -sfn tidemark-0.6.0 /opt/tidemark
+        """);
+        hosts.install(3, "n1/install | tail -n 1 | grep -F 'install --upgrade'");
+        node.run("""
+        systemctl stop tidemark@n3
         rm /opt/tidemark/lib/{tidemark-core-*,server/*}
         cp lib/* tidemark-server-* /opt/tidemark/lib/server
         systemctl start tidemark@n3
