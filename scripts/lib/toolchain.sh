@@ -53,6 +53,15 @@ need_from_conda() { # PROGRAM PACKAGE DIRECTORY
     command -v "$1" >/dev/null || install_from_conda "$2" "$3"
 }
 
+# Adds options for Maven's JVM. Those of the environment win: a JVM does not start with two garbage collectors.
+tune_maven() { # GARBAGE-COLLECTOR OPTION...
+    local collector=-XX:+Use$1GC
+    [[ "${MAVEN_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" != *-XX:+Use*GC* ]] || collector=''
+    shift
+    # Maven ends before the optimizing compiler pays off.
+    export MAVEN_OPTS="-XX:TieredStopAtLevel=1 $collector ${*:-} ${MAVEN_OPTS:-}"
+}
+
 checksums() { # FILE...
     if command -v sha256sum >/dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi
 }
