@@ -31,7 +31,7 @@ final class DledgerStore {
     final boolean beganWithoutQueues;
     final boolean hasCrashed;
 
-    /** Whether the previous process had found the queues intact, and has stopped cleanly. */
+    /** Whether the previous process had found each message in its queue, and has stopped cleanly. With RocksDB, it checks no new ones. */
     final boolean wasIntact;
 
     /** The end of the log at each topic's last deletion. The topic table cannot tell a deleted topic from one not copied yet. */
@@ -49,7 +49,10 @@ final class DledgerStore {
         this.hasCrashed = file("abort").exists();
         this.checkFile =
                 new LineFile(file("tidemark.checked").toPath(), "the start reads the log's last files", warnings);
-        this.wasIntact = !hasCrashed && !beganWithoutQueues && checkFile.read(1).equals(lastStart());
+        this.wasIntact = !hasCrashed
+                && !beganWithoutQueues
+                && !usesRocksDb
+                && checkFile.read(1).equals(lastStart());
         this.deletionFile = new LineFile(file("tidemark.deleted").toPath(), "deleted messages can return", warnings);
         for (String line : deletionFile.read(Integer.MAX_VALUE)) {
             String[] fields = line.split(" ", -1);
@@ -129,6 +132,12 @@ final class DledgerStore {
     static @Nullable CqUnit entry(@Nullable ConsumeQueueInterface queue, long offset) {
         CqUnit entry = queue == null || offset < 0 || offset >= queue.getMaxOffsetInQueue() ? null : queue.get(offset);
         return entry == null || entry.getSize() == Integer.MAX_VALUE ? null : entry;
+    }
+
+    /** Returns how far a queue has indexed the log. Reads the last entry, because an emptied queue reports the position of the cut. */
+    static long end(ConsumeQueueInterface queue) {
+        CqUnit last = entry(queue, queue.getMaxOffsetInQueue() - 1);
+        return last == null ? 0 : last.getPos() + last.getSize();
     }
 
     /** Reads the messages from the start of a log entry on, without their bodies. */

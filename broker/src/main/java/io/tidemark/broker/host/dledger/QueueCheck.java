@@ -52,13 +52,14 @@ final class QueueCheck {
                 missing.merge(queue.getTopic(), last.getPos(), Math::max);
             }
         }
-        if (log.wasIntact) {
-            return 0;
-        }
-        long from = log.store.getConfirmOffset() - RECENT_BYTES;
+        long recent = log.store.getConfirmOffset() - RECENT_BYTES;
         int fileBytes = log.store.getMessageStoreConfig().getMappedFileSizeCommitLog();
+        // Queues that were intact may since have been deleted or replaced by older ones. They then end before the log.
+        long checked = log.wasIntact
+                ? log.queues().stream().mapToLong(DledgerStore::end).max().orElse(0)
+                : 0;
         long[] count = {0};
-        log.read(from - from % fileBytes, message -> count[0] += check(message) ? 1 : 0);
+        log.read(Math.max(checked, recent - recent % fileBytes), message -> count[0] += check(message) ? 1 : 0);
         return count[0];
     }
 

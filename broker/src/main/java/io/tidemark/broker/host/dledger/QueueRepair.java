@@ -10,7 +10,6 @@ import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.logfile.MappedFile;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
-import org.apache.rocketmq.store.queue.CqUnit;
 
 /**
  * Makes a DLedger member's queue files end at the committed position, where RocketMQ's dispatcher starts. Runs once, after the store
@@ -60,7 +59,7 @@ final class QueueRepair {
 
     /** Removes the uncommitted or deleted messages that the recovery has indexed. Returns how far the queue had indexed the log. */
     private long trim(ConsumeQueueInterface queue) {
-        long end = end(queue);
+        long end = DledgerStore.end(queue);
         long committed = log.store.getConfirmOffset();
         long deleted = log.deletedBefore(queue.getTopic());
         if (end > 0 && end <= deleted) {
@@ -68,9 +67,9 @@ final class QueueRepair {
         } else if (end > committed && committed >= deleted && committed > log.store.getMinPhyOffset()) {
             // A new leader may give these offsets to other messages. Otherwise the dispatcher indexes them again.
             queue.truncateDirtyLogicFiles(committed);
-            end = end(queue);
+            end = DledgerStore.end(queue);
         }
-        if (end(queue) == 0) {
+        if (DledgerStore.end(queue) == 0) {
             emptied.add(queue);
             if (queue.getMaxPhysicOffset() == Integer.MAX_VALUE) {
                 // The cut has taken a placeholder for a message of 2 GiB, so the queue would ignore all before that.
@@ -78,12 +77,6 @@ final class QueueRepair {
             }
         }
         return end;
-    }
-
-    /** Reads the last entry, because an emptied queue reports the position of the cut. */
-    private static long end(ConsumeQueueInterface queue) {
-        CqUnit last = DledgerStore.entry(queue, queue.getMaxOffsetInQueue() - 1);
-        return last == null ? 0 : last.getPos() + last.getSize();
     }
 
     private void index(DispatchRequest message) {

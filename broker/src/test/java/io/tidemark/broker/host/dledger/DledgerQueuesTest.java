@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Set;
@@ -183,6 +184,31 @@ class DledgerQueuesTest {
         Files.delete(abort);
         Files.setLastModifiedTime(replica.log.file("lock").toPath(), FileTime.fromMillis(1_000));
         assertThat(reopened().wasIntact).as("after a start without the jar").isFalse();
+    }
+
+    @Test
+    void olderQueuesThatWerePutBackAfterACleanStopAreDamaged(@TempDir Path backup) throws Exception {
+        Path queue = replica.log.file("consumequeue/young/0/" + "0".repeat(20)).toPath();
+        replica.send("young", 0, 3);
+        Path older = Files.copy(queue, backup.resolve("queue"));
+        replica.send("young", 3, 5);
+        replica.log.recordCheck(true);
+        Files.move(older, queue, StandardCopyOption.REPLACE_EXISTING);
+
+        replica = replica.restart();
+
+        assertThat(replica.log.wasIntact).isTrue();
+        assertThat(replica.check.checkStore()).isEqualTo(5);
+        assertThat(replica.check.damagedTopics()).containsExactly("young");
+    }
+
+    @Test
+    void queuesInRocksDbNeverCountAsIntactBecauseTheirNewMessagesAreNotChecked() {
+        replica.log.recordCheck(true);
+
+        replica.store.getMessageStoreConfig().setStoreType("defaultRocksDB");
+
+        assertThat(reopened().wasIntact).isFalse();
     }
 
     private DledgerStore reopened() {
