@@ -90,6 +90,12 @@ access_options() { # HOME
     fi
 }
 
+# Prints the option for a garbage collector, unless the environment or OPTIONS choose one. A JVM does not start with two.
+default_collector() { # COLLECTOR [OPTIONS]
+    local choice='-XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC'
+    [[ "${2:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ $choice ]] || printf '%s\n' "-XX:+Use$1GC"
+}
+
 # A release package has RocksDB's native library only for the platforms in dist/src/assembly/rocksdb.xml.
 need_packaged_platform() {
     case $OSTYPE/$HOSTTYPE in

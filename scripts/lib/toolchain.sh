@@ -53,10 +53,10 @@ need_from_conda() { # PROGRAM PACKAGE DIRECTORY
     command -v "$1" >/dev/null || install_from_conda "$2" "$3"
 }
 
-# Adds options for Maven's JVM. Those of the environment win: a JVM does not start with two garbage collectors.
+# Adds options for Maven's JVM. Those of the environment win.
 tune_maven() { # GARBAGE-COLLECTOR OPTION...
-    local collector=-XX:+Use$1GC
-    [[ "${MAVEN_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" != *-XX:+Use*GC* ]] || collector=''
+    local collector
+    collector=$(default_collector "$1" "${MAVEN_OPTS:-}")
     shift
     # Maven ends before the optimizing compiler pays off.
     export MAVEN_OPTS="-XX:TieredStopAtLevel=1 $collector ${*:-} ${MAVEN_OPTS:-}"

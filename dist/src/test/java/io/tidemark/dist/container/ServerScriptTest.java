@@ -29,7 +29,11 @@ class ServerScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', -XX:+UseG1GC", "-XX:+UseParallelGC, -XX:+UseParallelGC"})
+    @CsvSource({
+        "'', -XX:+UseG1GC",
+        "-XX:+UseParallelGC, -XX:+UseParallelGC",
+        "-XX:+UseContainerSupport -XX:MaxGCPauseMillis=50, -XX:+UseG1GC"
+    })
     void aSmallContainerUsesG1UnlessAnotherCollectorIsChosen(String option, String collector) {
         EndedProgram server = server(
                 "TIDEMARK_HEAP=35%",
