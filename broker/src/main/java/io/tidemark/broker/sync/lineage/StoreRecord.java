@@ -131,6 +131,10 @@ public final class StoreRecord {
         if (fields.isEmpty()) {
             boolean unversioned = files.record().startsWith(UNVERSIONED) && files.recordFollowsLastStart();
             source = unversioned ? Source.UNVERSIONED : Source.UNKNOWN;
+            if (!files.record().isEmpty() && !files.record().startsWith(UNVERSIONED)) {
+                logger.warn("tidemark.started is corrupt, so this start treats the offset files as replaced."
+                        + " The plug-in writes it again; check the disk of the broker's store");
+            }
         } else {
             id = field.applyAsLong("id");
             boolean isAnnounced = fields.containsKey("next") && field.applyAsLong("next") == digest(loaded);

@@ -37,6 +37,7 @@ class SavedOffsetsTest implements PluginLog {
     Path store;
 
     private final List<String> errors = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private long ids;
 
     /** Public, because RocketMQ serializes the manager itself. */
@@ -336,9 +337,23 @@ class SavedOffsetsTest implements PluginLog {
         assertThat(new Run().record.isOlderThan(published)).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"version=1 id=7 sa", "\0\0\0\0"})
+    void aCorruptRecordIsNamedOnceAndTrustsNoFile(String text) throws IOException {
+        new Run().save(40).record.update();
+        Files.writeString(store.resolve("tidemark.started"), text);
+
+        assertThat(nextStart()).isEqualTo(StoreRecord.Source.UNKNOWN);
+        assertThat(nextStart()).isEqualTo(StoreRecord.Source.RECORDED);
+
+        assertThat(warnings).singleElement().asString().startsWith("tidemark.started is corrupt");
+        warnings.clear();
+    }
+
     @AfterEach
-    void noErrorIsLogged() {
+    void nothingElseIsLogged() {
         assertThat(errors).isEmpty();
+        assertThat(warnings).isEmpty();
     }
 
     @Test
@@ -356,7 +371,7 @@ class SavedOffsetsTest implements PluginLog {
 
     @Override
     public void warn(String message) {
-        throw new AssertionError(message);
+        warnings.add(message);
     }
 
     @Override
