@@ -92,6 +92,8 @@ record ManualRepair(Distribution release, boolean usesRocksDb) implements Scenar
                     .require(
                             "the verdict is PROTECTED, with the exceptions " + exceptions,
                             exceptions.equals(usesRocksDb ? List.of("rocksdb-queues") : List.of()));
+            List<String> saved = group.history("repaired-queues");
+            side.stage().report().require("the operator's rebuild counts as no gain: " + saved, saved.isEmpty());
         }
         group.replicas.kill();
         return before;

@@ -69,7 +69,8 @@ public final class DledgerQueues {
         try {
             QueueRepair repair = new QueueRepair(log);
             if (!observes && repair.isNeeded()) {
-                saved = repair.run();
+                long indexed = repair.run();
+                saved = repair.rebuilds ? 0 : indexed; // RocketMQ's own rebuild would index them too
                 // These services have lowered their offsets to the short queues, and would deliver messages twice.
                 controller.getScheduleMessageService().load();
                 if (controller.getTimerMessageStore() != null) {

@@ -19,8 +19,9 @@ import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
  * DLedger's headers. The file {@code abort} stays until a clean stop, so the next start repeats an interrupted repair.
  */
 final class QueueRepair {
+    final boolean rebuilds;
+
     private final DledgerStore log;
-    private final boolean rebuilds;
     private final Set<ConsumeQueueInterface> emptied = new HashSet<>();
     private long indexed;
 
