@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.SelectMappedBufferResult;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.CqUnit;
@@ -31,7 +32,7 @@ final class DledgerStore {
     final boolean beganWithoutQueues;
     final boolean hasCrashed;
 
-    /** Whether the previous process had found each message in its queue, and has stopped cleanly. With RocksDB, it checks no new ones. */
+    /** Whether the previous process had found each message in its queue, and has left these files in a clean stop. Never with RocksDB. */
     final boolean wasIntact;
 
     /** The end of the log at each topic's last deletion. The topic table cannot tell a deleted topic from one not copied yet. */
@@ -39,7 +40,8 @@ final class DledgerStore {
 
     private final LineFile deletionFile;
     private final LineFile checkFile;
-    private boolean isRecordedAsIntact;
+    private List<String> recorded = Collections.emptyList();
+    private long recordedLogEnd;
 
     DledgerStore(DefaultMessageStore store, Consumer<String> warnings) {
         this.store = store;
@@ -52,7 +54,7 @@ final class DledgerStore {
         this.wasIntact = !hasCrashed
                 && !beganWithoutQueues
                 && !usesRocksDb
-                && checkFile.read(1).equals(lastStart());
+                && checkFile.read(1).equals(fingerprint());
         this.deletionFile = new LineFile(file("tidemark.deleted").toPath(), "deleted messages can return", warnings);
         for (String line : deletionFile.read(Integer.MAX_VALUE)) {
             String[] fields = line.split(" ", -1);
@@ -66,15 +68,25 @@ final class DledgerStore {
         return new File(store.getMessageStoreConfig().getStorePathRootDir(), name);
     }
 
-    /** RocketMQ writes this file at each start, after the plug-in's installation. Its time thus also shows a start without the jar. */
-    private List<String> lastStart() {
-        return Collections.singletonList("lock=" + file("lock").lastModified());
+    /**
+     * RocketMQ writes its lock file at each start, after the plug-in's installation, so that file's time also shows a start without
+     * the jar. The size of the queues' files shows that one has gone.
+     */
+    private List<String> fingerprint() {
+        long bytes =
+                queues().stream().mapToLong(ConsumeQueueInterface::getTotalSize).sum();
+        return Collections.singletonList("lock=" + file("lock").lastModified() + " queues=" + bytes);
     }
 
     synchronized void recordCheck(boolean isIntact) {
-        if (isIntact != isRecordedAsIntact) {
-            isRecordedAsIntact = isIntact;
-            checkFile.write(isIntact ? lastStart() : Collections.emptyList());
+        long logEnd = isIntact ? store.getConfirmOffset() : -1;
+        if (logEnd != recordedLogEnd) { // an idle broker reads no queue
+            recordedLogEnd = logEnd;
+            List<String> lines = isIntact ? fingerprint() : Collections.emptyList();
+            if (!lines.equals(recorded)) {
+                recorded = lines;
+                checkFile.write(lines);
+            }
         }
     }
 
@@ -132,6 +144,10 @@ final class DledgerStore {
     static @Nullable CqUnit entry(@Nullable ConsumeQueueInterface queue, long offset) {
         CqUnit entry = queue == null || offset < 0 || offset >= queue.getMaxOffsetInQueue() ? null : queue.get(offset);
         return entry == null || entry.getSize() == Integer.MAX_VALUE ? null : entry;
+    }
+
+    static MappedFileQueue files(ConsumeQueueInterface queue) {
+        return (MappedFileQueue) Symbol.QUEUE_FILES.get(queue);
     }
 
     /** Returns how far a queue has indexed the log. Reads the last entry, because an emptied queue reports the position of the cut. */

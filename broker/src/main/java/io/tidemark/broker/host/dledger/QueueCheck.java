@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.attribute.CQType;
 import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 import org.apache.rocketmq.store.queue.CqUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ final class QueueCheck {
         this.topics = topics;
     }
 
-    /** Checks each queue's last entry, which any earlier gap has shifted, and returns how many recent messages are missing. */
+    /** Checks each queue's files and its last entry, which any earlier gap has shifted. Returns how many recent messages are missing. */
     long checkStore() {
         if (log.store.getMessageStoreConfig().isRecheckReputOffsetFromCq()
                 && Symbol.INDEXED_END.isOf(log.store.getQueueStore())
@@ -48,13 +49,13 @@ final class QueueCheck {
         for (ConsumeQueueInterface queue : log.queues()) {
             long offset = queue.getMaxOffsetInQueue() - 1;
             CqUnit last = hasStoredOffsets(queue) ? DledgerStore.entry(queue, offset) : null;
-            if (last != null && RocketMqLog.storedOffset(log.store, last.getPos()) > offset) {
+            if (last != null && (RocketMqLog.storedOffset(log.store, last.getPos()) > offset || lacksFile(queue))) {
                 missing.merge(queue.getTopic(), last.getPos(), Math::max);
             }
         }
         long recent = log.store.getConfirmOffset() - RECENT_BYTES;
         int fileBytes = log.store.getMessageStoreConfig().getMappedFileSizeCommitLog();
-        // Queues that were intact may since have been deleted or replaced by older ones. They then end before the log.
+        // Queues that were intact may since have been replaced by older ones. They then end before the log.
         long checked = log.wasIntact
                 ? log.queues().stream().mapToLong(DledgerStore::end).max().orElse(0)
                 : 0;
@@ -84,6 +85,15 @@ final class QueueCheck {
         }
         (isReused ? reused : missing).merge(message.getTopic(), position, Math::max);
         return !isReused;
+    }
+
+    /** Whether a file between the first and the last is missing. RocketMQ loads the others, and skips its messages. */
+    private boolean lacksFile(ConsumeQueueInterface queue) {
+        if (log.usesRocksDb) {
+            return false;
+        }
+        MappedFileQueue files = DledgerStore.files(queue);
+        return files.getMaxOffset() - files.getMinOffset() > files.getTotalFileSize();
     }
 
     private static boolean hasStoredOffsets(ConsumeQueueInterface queue) {

@@ -1,13 +1,11 @@
 package io.tidemark.broker.host.dledger;
 
-import io.tidemark.broker.host.release.Symbol;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.rocketmq.store.DispatchRequest;
-import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.logfile.MappedFile;
 import org.apache.rocketmq.store.queue.ConsumeQueueInterface;
 
@@ -97,7 +95,7 @@ final class QueueRepair {
 
     /** RocketMQ cuts a queue only in memory, so the next start would find the entries again. */
     private static void eraseCutEntries(ConsumeQueueInterface queue) throws IOException {
-        MappedFile file = ((MappedFileQueue) Symbol.QUEUE_FILES.get(queue)).getLastMappedFile();
+        MappedFile file = DledgerStore.files(queue).getLastMappedFile();
         if (file == null) {
             return;
         }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test begins with 300 orders, which nearly fill three log files. */
 class DledgerQueuesTest {
@@ -188,7 +190,7 @@ class DledgerQueuesTest {
 
     @Test
     void olderQueuesThatWerePutBackAfterACleanStopAreDamaged(@TempDir Path backup) throws Exception {
-        Path queue = replica.log.file("consumequeue/young/0/" + "0".repeat(20)).toPath();
+        Path queue = queueFile("young", 0);
         replica.send("young", 0, 3);
         Path older = Files.copy(queue, backup.resolve("queue"));
         replica.send("young", 3, 5);
@@ -200,6 +202,45 @@ class DledgerQueuesTest {
         assertThat(replica.log.wasIntact).isTrue();
         assertThat(replica.check.checkStore()).isEqualTo(5);
         assertThat(replica.check.damagedTopics()).containsExactly("young");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2_000, 4_000})
+    void aQueueFileThatWasDeletedAfterACleanStopIsFound(int name) throws Exception {
+        replica.send("young", 0, 3);
+        replica.log.recordCheck(true);
+        Files.delete(queueFile("orders", name));
+
+        replica = replica.restart();
+
+        assertThat(replica.check.checkStore()).isEqualTo(100);
+        assertThat(replica.check.damagedTopics()).containsExactly("orders");
+    }
+
+    @Test
+    void aGapBetweenQueueFilesIsFoundWithoutAScan() throws Exception {
+        Files.delete(queueFile("orders", 2_000));
+        replica = replica.restart();
+        replica.log.recordCheck(true);
+        replica = replica.restart();
+
+        assertThat(replica.check.checkStore()).as("messages that a scan found").isZero();
+        assertThat(replica.check.damagedTopics()).containsExactly("orders");
+    }
+
+    @Test
+    void queuesThatHaveGrownStayIntact() throws Exception {
+        replica.log.recordCheck(true);
+        replica.send("young", 0, 3);
+        replica.log.recordCheck(true);
+
+        assertThat(replica.restart().log.wasIntact).isTrue();
+    }
+
+    private Path queueFile(String topic, int name) {
+        return replica.log
+                .file("consumequeue/%s/0/%020d".formatted(topic, name))
+                .toPath();
     }
 
     @Test
