@@ -72,6 +72,11 @@ record ShiftedQueues() implements Scenario {
                         "the new leader's queues end at %s instead of %s".formatted(shifted.values(), ends.values()),
                         QueueOffsets.lead(ends, shifted, SHIFT));
 
+        // The producer has the old leader's address until it next polls the name server.
+        leader.process()
+                .await(
+                        "the producer reaches the new leader",
+                        () -> !traffic.producer().send(1).isEmpty());
         // The consumer commits the offsets stored in the messages, which the queues must reach again.
         long lost = Collections.max(ends.values()) - Collections.min(shifted.values());
         traffic.producer().send((int) (lost + SHIFT) * Traffic.QUEUES);
