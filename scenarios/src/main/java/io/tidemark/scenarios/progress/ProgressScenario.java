@@ -133,7 +133,7 @@ public final class ProgressScenario implements Scenario {
         // The work takes longer than the usual 5 s, and the kill must come before the next save.
         broker.set("flushConsumerOffsetInterval", Duration.ofMinutes(2).toMillis());
         broker.start();
-        List<Work> works = prepare(side, List.of(broker));
+        List<Work> works = prepare(side, List.of(broker), broker);
         broker.process().await(broker + " saves for the first time", () -> Files.exists(broker.offsetFile()));
         List<Integer> earlier = work(side, works, broker);
         broker.kill();
@@ -149,7 +149,8 @@ public final class ProgressScenario implements Scenario {
         Broker old = replicas.awaitMaster();
         Broker slave = replicas.others(old).get(0);
         slave.admin().updateSetting(CHECK_INTERVAL, FIRST_CHECK.toMillis());
-        List<Work> works = prepare(side, members);
+        List<Work> works = prepare(side, members, old);
+        replicas.awaitConfigCopied(old);
         if (release == Distribution.V5_5) {
             // This release's slave copies no offsets once any consumer has pulled.
             side.createTopicAndGroup(old);
@@ -197,16 +198,14 @@ public final class ProgressScenario implements Scenario {
         broker.addJvmOption("-XX:TieredStopAtLevel=4");
     }
 
-    private List<Work> prepare(Side side, List<Broker> members) throws Exception {
+    private List<Work> prepare(Side side, List<Broker> members, Broker master) throws Exception {
         List<Work> works = new ArrayList<>(List.of(new Transactions(side, release)));
         if (release != Distribution.V4_9) {
             works.add(new PopRetries(side, members));
             works.add(new Timers(side));
         }
         for (Work work : works) {
-            for (Broker member : members) {
-                work.prepare(member);
-            }
+            work.prepare(master);
         }
         return works;
     }

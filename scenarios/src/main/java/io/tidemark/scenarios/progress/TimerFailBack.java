@@ -67,10 +67,9 @@ record TimerFailBack(Distribution release) implements Scenario {
         ReplicaSet replicas = new ReplicaSet(side, controller, members);
         Broker first = replicas.awaitMaster();
         Broker second = replicas.others(first).get(0);
-        for (Broker member : members) {
-            member.admin().createTopic(side.topic(), 1);
-            Workload.TIMER.prepare(member);
-        }
+        first.admin().createTopic(side.topic(), 1);
+        Workload.TIMER.prepare(first);
+        replicas.awaitConfigCopied(first);
         schedule(first, side.topic(), List.of(99L), Duration.ofHours(1));
         replicas.awaitReplicated(first);
         ReportedLosses.expect(side, "timer-fail-back");

@@ -10,9 +10,11 @@ import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
@@ -66,6 +68,22 @@ public final class ReplicaSet {
                                     .callForJson(slave.address(), RequestCode.GET_ALL_TOPIC_CONFIG, Map.of())
                                     .path("topicConfigTable")
                                     .has(side.topic()));
+        }
+    }
+
+    /**
+     * Waits until all slaves have copied the topics and groups that their master has now. Creating them on a slave
+     * instead is not safe: a copy that is under way deletes whatever the master lacked when it answered.
+     */
+    public void awaitConfigCopied(Broker master) throws IOException {
+        Set<String> topics = topics(master);
+        Set<String> groups = groups(master);
+        for (Broker slave : others(master)) {
+            slave.process()
+                    .await(
+                            slave + " has its master's topics and groups",
+                            () -> topics(slave).containsAll(topics)
+                                    && groups(slave).containsAll(groups));
         }
     }
 
@@ -159,6 +177,25 @@ public final class ReplicaSet {
                 .filter(candidate ->
                         candidate.isRunning() && candidate.address().equals(address))
                 .findAny();
+    }
+
+    private Set<String> topics(Broker member) throws IOException {
+        return names(member, RequestCode.GET_ALL_TOPIC_CONFIG, "topicConfigTable");
+    }
+
+    private Set<String> groups(Broker member) throws IOException {
+        return names(member, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, "subscriptionGroupTable");
+    }
+
+    private Set<String> names(Broker member, int request, String table) throws IOException {
+        Set<String> names = new HashSet<>();
+        side.stage()
+                .remoting()
+                .callForJson(member.address(), request, Map.of())
+                .required(table)
+                .fieldNames()
+                .forEachRemaining(names::add);
+        return names;
     }
 
     private int slavesInSync(Broker master) throws IOException {
