@@ -73,7 +73,7 @@ public final class ReplicaSet {
 
     /**
      * Waits until all slaves have copied the topics and groups that their master has now. Creating them on a slave
-     * instead is not safe: a copy that is under way deletes whatever the master lacked when it answered.
+     * instead is not safe: a copy that is in progress deletes whatever the master's response lacks.
      */
     public void awaitConfigCopied(Broker master) throws IOException {
         Set<String> topics = topics(master);
