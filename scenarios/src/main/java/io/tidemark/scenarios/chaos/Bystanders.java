@@ -77,9 +77,7 @@ final class Bystanders {
 
     private void addWorkload(Stage stage, Site site, String label, Workload workload) throws Exception {
         String topic = site.own(label);
-        for (Broker member : site.members()) {
-            workload.prepare(member);
-        }
+        workload.prepare(site.awaitElected(site.members()));
         addProducer(stage, site, topic, workload);
         flows.add(new Flow(
                 label,

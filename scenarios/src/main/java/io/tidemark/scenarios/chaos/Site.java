@@ -199,20 +199,22 @@ final class Site implements AutoCloseable {
         }
     }
 
-    /** A slave of version 4 rejects new topics and groups, and copies them instead. */
+    /**
+     * Returns the master first, because a slave's next copy deletes what the master lacks. A slave of version 4 rejects new topics and groups.
+     * Waiting for the copy instead would put every fault just after one.
+     */
     private List<Broker> configurableMembers() {
-        return setup.release() == Distribution.V4_9 ? List.of(awaitElected(members)) : members;
+        Broker master = awaitElected(members);
+        List<Broker> configurable = new ArrayList<>(List.of(master));
+        if (setup.release() != Distribution.V4_9) {
+            configurable.addAll(replicas.others(master));
+        }
+        return configurable;
     }
 
     /** Creates the topic and the consumer's group, and waits until all members have those and the earlier ones. */
     Traffic traffic() throws IOException, MQClientException {
-        Broker master = awaitHealthy();
-        if (setup.release() != Distribution.V4_9) {
-            return replicas.traffic(master);
-        }
-        Traffic traffic = side.traffic(master);
-        replicas.awaitTopicCopied(master);
-        return traffic;
+        return replicas.traffic(awaitHealthy());
     }
 
     /** Returns as soon as clients can find one of the candidates as master, whatever the state of its plug-in. */

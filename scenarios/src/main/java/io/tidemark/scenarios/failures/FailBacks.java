@@ -126,10 +126,10 @@ final class FailBacks {
     }
 
     private static Received quick(Trial trial, ElectedPair pair) throws Exception {
-        pair.begin(2 * EARLY);
-        for (Broker broker : List.of(pair.master(), pair.slave())) {
-            broker.admin().createGroup(OTHER_GROUP);
-        }
+        pair.beginAlone(2 * EARLY);
+        pair.master().admin().createGroup(OTHER_GROUP);
+        pair.startSlave();
+        pair.slave().admin().createGroup(OTHER_GROUP);
         pair.master().admin().commit(trial.side().topic(), OTHER_GROUP, 0, EARLY);
         pair.slave().admin().commitUnchecked(trial.side().topic(), OTHER_GROUP, 0, EARLY + 1);
         Broker second = pair.elect();

@@ -80,6 +80,7 @@ final class Shop {
             consumer.start();
             stage.<AutoCloseable>own(consumer::shutdown);
         }
+        brokers.awaitConfigCopied();
     }
 
     /** Sends one second's messages, and takes at least that long. */
@@ -97,15 +98,11 @@ final class Shop {
     }
 
     private void createTopic(String topic, int queues, List<String> groups) throws IOException {
-        for (Broker member : brokers.members()) {
-            member.admin().createTopic(topic, queues);
-            for (String group : groups) {
-                member.admin().createGroup(group);
-                member.admin().createTopic(MixAll.getRetryTopic(group), 1);
-            }
-        }
         Broker broker = brokers.master();
+        broker.admin().createTopic(topic, queues);
         for (String group : groups) {
+            broker.admin().createGroup(group);
+            broker.admin().createTopic(MixAll.getRetryTopic(group), 1);
             for (int queueId = 0; queueId < queues; queueId++) {
                 broker.admin().commit(topic, group, queueId, 0);
             }

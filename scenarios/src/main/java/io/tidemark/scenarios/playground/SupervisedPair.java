@@ -51,6 +51,11 @@ final class SupervisedPair {
         return master;
     }
 
+    /** Waits until the slave has the master's topics and groups. */
+    void awaitConfigCopied() throws IOException {
+        slave.awaitConfigOf(master);
+    }
+
     List<Broker> members() {
         return List.of(master, slave);
     }

@@ -36,9 +36,8 @@ record FailedTransfers() implements Scenario {
         ReplicaSet replicas = new ReplicaSet(side, replication, members);
         Broker leader = replicas.awaitMaster();
         PopRetries retries = new PopRetries(side, members);
-        for (Broker member : members) {
-            retries.prepare(member);
-        }
+        retries.prepare(leader);
+        replicas.awaitConfigCopied(leader);
         retries.keepBusy(leader);
 
         Set<Long> expected = retries.expected(leader);

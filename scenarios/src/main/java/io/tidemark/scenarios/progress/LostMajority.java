@@ -36,9 +36,8 @@ record LostMajority() implements Scenario {
         ReplicaSet replicas = new ReplicaSet(side, replication, members);
         Broker old = replicas.awaitMaster();
         PopRetries retries = new PopRetries(side, members);
-        for (Broker member : members) {
-            retries.prepare(member);
-        }
+        retries.prepare(old);
+        replicas.awaitConfigCopied(old);
         retries.keepBusy(old);
         stage.report().require("with a majority, followers can copy the revive offsets", offersReviveOffsets(old));
 

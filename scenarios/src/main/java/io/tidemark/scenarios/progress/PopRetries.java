@@ -37,10 +37,10 @@ final class PopRetries implements Work {
     }
 
     @Override
-    public void prepare(Broker member) throws IOException {
-        member.admin().createGroup(group);
-        member.admin().createTopic(retryTopic, 1);
-        member.admin().createTopic(topic, Traffic.QUEUES);
+    public void prepare(Broker master) throws IOException {
+        master.admin().createGroup(group);
+        master.admin().createTopic(retryTopic, 1);
+        master.admin().createTopic(topic, Traffic.QUEUES);
     }
 
     @Override

@@ -33,9 +33,9 @@ final class Timers implements Work {
     }
 
     @Override
-    public void prepare(Broker member) throws IOException {
-        member.admin().createTopic(topic, Traffic.QUEUES);
-        Workload.TIMER.prepare(member);
+    public void prepare(Broker master) throws IOException {
+        master.admin().createTopic(topic, Traffic.QUEUES);
+        Workload.TIMER.prepare(master);
     }
 
     @Override

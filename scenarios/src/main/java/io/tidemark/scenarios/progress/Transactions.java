@@ -35,8 +35,8 @@ final class Transactions implements Work {
     }
 
     @Override
-    public void prepare(Broker member) throws IOException {
-        member.admin().createTopic(topic, Traffic.QUEUES);
+    public void prepare(Broker master) throws IOException {
+        master.admin().createTopic(topic, Traffic.QUEUES);
     }
 
     @Override

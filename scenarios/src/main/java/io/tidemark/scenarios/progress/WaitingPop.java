@@ -38,14 +38,13 @@ final class WaitingPop {
     }
 
     private static Received run(Trial trial, ElectedPair pair) throws Exception {
-        List<Broker> members = List.of(pair.first(), pair.second());
-        members.forEach(ProgressScenario::enableTimers);
-        pair.begin(0);
+        List.of(pair.first(), pair.second()).forEach(ProgressScenario::enableTimers);
         String topic = "popped-" + trial.side().name();
         String group = trial.side().group();
-        for (Broker member : members) {
-            member.admin().createTopic(topic, 1);
-        }
+        pair.beginAlone(0);
+        pair.master().admin().createTopic(topic, 1);
+        pair.startSlave();
+        pair.slave().admin().createTopic(topic, 1);
         trial.side().meet();
         FutureTask<RemotingCommand> waiting =
                 new FutureTask<>(() -> pair.first().admin().sendPop(topic, group, Duration.ofMinutes(10), WAIT));

@@ -20,8 +20,8 @@ interface Work {
     /** Returns the messages in words. */
     String label();
 
-    /** Creates the topics and groups on a running broker. */
-    void prepare(Broker member) throws IOException;
+    /** Creates the topics and groups on a running master. */
+    void prepare(Broker master) throws IOException;
 
     /** Sends the messages that are to be finished before the failure. */
     void begin(Broker master) throws Exception;

@@ -59,6 +59,7 @@ record ControllerSwitchOver(Workload workload) implements Scenario {
         side.use(workload);
         ReplicaSet replicas = new ReplicaSet(side, replication);
         Broker first = replicas.awaitMaster();
+        first.admin().createGroup(PROBE_GROUP);
         Traffic traffic = replicas.traffic(first);
         traffic.start();
         SwitchOver switchOver = new SwitchOver(side, replicas, traffic, Replication.Controller.SYNC_INTERVAL);
@@ -75,7 +76,6 @@ record ControllerSwitchOver(Workload workload) implements Scenario {
 
     private static void pauseAndResume(Side side, ReplicaSet replicas, Traffic traffic, Broker old) throws Exception {
         Report report = side.stage().report();
-        replicas.createGroup(PROBE_GROUP);
         old.admin().commit(traffic.topic(), PROBE_GROUP, 0, 5);
         traffic.producer().send(Producer.MESSAGES_PER_SECOND);
         Signals.send("STOP", old.process().process());

@@ -61,8 +61,7 @@ record CrashedMember(Distribution release) implements Scenario {
         Broker member = group.members.get(0);
         group.makeLeader(member);
         ReportedLosses.expect(side, hasDefect() ? "dledger-recovery" : "none");
-        group.createTopic(TIMED);
-        group.createTopic(DELETED);
+        group.createTopics(TIMED, DELETED);
         group.send(392);
         group.send(TIMED, 2, Map.of(MessageConst.PROPERTY_DELAY_TIME_LEVEL, "18"));
         List<Long> timed = group.send(TIMED, hasTimers ? 4 : 0, Map.of(MessageConst.PROPERTY_TIMER_DELAY_SEC, "90"));

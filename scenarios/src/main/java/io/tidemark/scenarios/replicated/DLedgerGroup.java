@@ -40,7 +40,6 @@ final class DLedgerGroup {
     final List<Broker> members;
 
     private final Side side;
-    private final Distribution release;
     private final List<Long> sent = new ArrayList<>();
     private final AtomicLong nextId = new AtomicLong();
 
@@ -51,7 +50,6 @@ final class DLedgerGroup {
 
     DLedgerGroup(Side side, Distribution release, int size, Consumer<List<Broker>> configure) throws IOException {
         this.side = side;
-        this.release = release;
         Replication replication = new Replication.DLedger(release, Intervals.SHORT, size);
         // These scenarios are not about the time of a load.
         side.setForPlugin("tidemarkAttachTimeoutMillis", 20_000);
@@ -65,8 +63,7 @@ final class DLedgerGroup {
         }
         configure.accept(members);
         replicas = new ReplicaSet(side, replication, members);
-        createTopic(side.topic());
-        replicas.awaitTopicCopied(leader());
+        createTopics(side.topic());
     }
 
     /** Runs one side after the other, because even idle DLedger members take much CPU time. */
@@ -79,11 +76,13 @@ final class DLedgerGroup {
         return replicas.awaitElected(members);
     }
 
-    void createTopic(String topic) throws IOException {
-        // Version 4 rejects the creation of a topic on a follower.
-        for (Broker member : release == Distribution.V4_9 ? List.of(leader()) : members) {
-            member.admin().createTopic(topic, Traffic.QUEUES);
+    /** Creates topics on the leader, and waits until the followers have them. */
+    void createTopics(String... topics) throws IOException {
+        Broker leader = leader();
+        for (String topic : topics) {
+            leader.admin().createTopic(topic, Traffic.QUEUES);
         }
+        replicas.awaitConfigCopied(leader);
     }
 
     /** Sends messages to the side's topic. */

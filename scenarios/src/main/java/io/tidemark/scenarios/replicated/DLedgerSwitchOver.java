@@ -40,10 +40,8 @@ record DLedgerSwitchOver(Distribution release, Workload workload) implements Sce
         side.use(workload);
         ReplicaSet replicas = new ReplicaSet(side, replication);
         Broker first = replicas.awaitMaster();
-        // Version 4 rejects the creation of a topic on a follower.
-        Traffic traffic = release == Distribution.V4_9 ? side.traffic(first) : replicas.traffic(first);
+        Traffic traffic = replicas.traffic(first);
         traffic.start();
-        replicas.awaitTopicCopied(first);
         Duration syncInterval = Duration.ofSeconds(release == Distribution.V4_9 ? 10 : 12);
         Tally tally = side.finish(traffic, new SwitchOver(side, replicas, traffic, syncInterval).repeat(first));
         traffic.consumer().kill();

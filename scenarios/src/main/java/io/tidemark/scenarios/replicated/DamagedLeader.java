@@ -47,7 +47,7 @@ record DamagedLeader(Distribution release) implements Scenario {
         Broker old = group.leader();
         Broker member = group.replicas.others(old).get(0);
         Broker third = group.replicas.others(old).get(1);
-        group.createTopic(DELAYED);
+        group.createTopics(DELAYED);
         // With an early entry, the delay level's queue keeps its file.
         group.send(side.topic(), 1, ONE_SECOND);
         group.send(400);

@@ -59,8 +59,8 @@ record MasterReturn(boolean slaveActsAsMaster) implements Scenario {
         ReplicaSet replicas = new ReplicaSet(side, replication);
         Broker master = replicas.awaitMaster();
         Broker slave = replicas.others(master).get(0);
+        master.admin().createGroup(PROBE_GROUP);
         Traffic traffic = replicas.traffic(master);
-        replicas.createGroup(PROBE_GROUP);
         // A stock slave repeats all messages so far, so both sides must send for equally long.
         side.meet();
         traffic.start();

@@ -62,8 +62,7 @@ record OddQueues(String name, String description, int members, Script script) im
         Broker member = group.leader();
         group.send(400);
         member.admin().deleteTopic(side.topic());
-        group.createTopic(side.topic());
-        group.createTopic("other");
+        group.createTopics(side.topic(), "other");
         group.send("other", 1, Map.of());
         ManualRepair.repair(member);
         return count(side, member, 400);
@@ -72,7 +71,7 @@ record OddQueues(String name, String description, int members, Script script) im
     /** A client before 4.6.1 leaves the flag on the retry of a transactional message. */
     private static int prepared(Side side, DLedgerGroup group) throws Exception {
         Broker member = group.leader();
-        group.createTopic("other");
+        group.createTopics("other");
         group.send("other", 600, Map.of());
         group.send(10);
         member.admin()
@@ -97,7 +96,7 @@ record OddQueues(String name, String description, int members, Script script) im
         for (Broker member : group.members) {
             member.admin().deleteTopic(side.topic());
         }
-        group.createTopic(side.topic());
+        group.createTopics(side.topic());
         group.send(20);
         if (side.hasPlugin()) {
             awaitExceptions(side, List.of());

@@ -10,11 +10,9 @@ import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
@@ -40,57 +38,31 @@ public final class ReplicaSet {
         awaitReplicated(awaitMaster());
     }
 
-    /** Creates the side's topic and group, and returns their traffic, not yet started. */
+    /** Creates the side's topic and group, waits until all members have them, and returns their traffic, not yet started. */
     public Traffic traffic(Broker master) throws IOException, MQClientException {
         return traffic(master, Protocol.PULL);
     }
 
     /** As {@link #traffic(Broker)}, with another kind of consumer that needs no proxy. */
     public Traffic traffic(Broker master, Protocol protocol) throws IOException, MQClientException {
-        // A slave would copy them from its master, but only after up to a minute.
-        for (Broker slave : others(master)) {
-            side.createTopicAndGroup(slave);
-            if (protocol == Protocol.POP) {
-                slave.admin().usePop(side.topic(), side.group());
+        Traffic traffic =
+                side.traffic(master, protocol, side.stage().nameServer().address());
+        awaitConfigCopied(master);
+        if (protocol == Protocol.POP) {
+            for (Broker slave : others(master)) {
+                slave.process()
+                        .await(
+                                slave + " has the group's mode",
+                                () -> slave.admin().hasConsumeMode(side.topic()));
             }
         }
-        return side.traffic(master, protocol, side.stage().nameServer().address());
+        return traffic;
     }
 
-    /** Waits until all slaves have copied the side's topic from their master. */
-    public void awaitTopicCopied(Broker master) {
-        for (Broker slave : others(master)) {
-            slave.process()
-                    .await(
-                            slave + " has the topic " + side.topic(),
-                            () -> side.stage()
-                                    .remoting()
-                                    .callForJson(slave.address(), RequestCode.GET_ALL_TOPIC_CONFIG, Map.of())
-                                    .path("topicConfigTable")
-                                    .has(side.topic()));
-        }
-    }
-
-    /**
-     * Waits until all slaves have copied the topics and groups that their master has now. Creating them on a slave
-     * instead is not safe: a copy that is in progress deletes whatever the master's response lacks.
-     */
+    /** Waits until all slaves have {@linkplain Broker#awaitConfigOf copied} their master's topics and groups. */
     public void awaitConfigCopied(Broker master) throws IOException {
-        Set<String> topics = topics(master);
-        Set<String> groups = groups(master);
         for (Broker slave : others(master)) {
-            slave.process()
-                    .await(
-                            slave + " has its master's topics and groups",
-                            () -> topics(slave).containsAll(topics)
-                                    && groups(slave).containsAll(groups));
-        }
-    }
-
-    /** Creates another group on all members. */
-    public void createGroup(String group) throws IOException {
-        for (Broker member : members) {
-            member.admin().createGroup(group);
+            slave.awaitConfigOf(master);
         }
     }
 
@@ -177,25 +149,6 @@ public final class ReplicaSet {
                 .filter(candidate ->
                         candidate.isRunning() && candidate.address().equals(address))
                 .findAny();
-    }
-
-    private Set<String> topics(Broker member) throws IOException {
-        return names(member, RequestCode.GET_ALL_TOPIC_CONFIG, "topicConfigTable");
-    }
-
-    private Set<String> groups(Broker member) throws IOException {
-        return names(member, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, "subscriptionGroupTable");
-    }
-
-    private Set<String> names(Broker member, int request, String table) throws IOException {
-        Set<String> names = new HashSet<>();
-        side.stage()
-                .remoting()
-                .callForJson(member.address(), request, Map.of())
-                .required(table)
-                .fieldNames()
-                .forEachRemaining(names::add);
-        return names;
     }
 
     private int slavesInSync(Broker master) throws IOException {

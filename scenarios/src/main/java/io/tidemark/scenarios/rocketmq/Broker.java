@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -205,6 +206,21 @@ public final class Broker implements AutoCloseable {
     public void awaitLogOf(Broker master) throws IOException {
         long end = master.admin.logEnd();
         process().await(this + " has the log up to " + end, () -> admin.logEnd() >= end);
+    }
+
+    /**
+     * Waits until this slave has copied the topics and groups that its master has now, which can take a minute. A copy
+     * deletes whatever the master's response lacks, so creating them on a slave instead is safe only if the master had
+     * them before the slave started.
+     */
+    public void awaitConfigOf(Broker master) throws IOException {
+        Set<String> topics = master.admin.topics();
+        Set<String> groups = master.admin.groups();
+        process()
+                .await(
+                        this + " has its master's topics and groups",
+                        () -> admin.topics().containsAll(topics)
+                                && admin.groups().containsAll(groups));
     }
 
     /** Waits until the queues have an entry for each message of the log. */

@@ -7,9 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.rocketmq.common.MixAll;
@@ -74,9 +76,21 @@ public final class BrokerAdmin {
     }
 
     public boolean hasTopic(String topic) throws IOException {
-        return remoting.callForJson(address, RequestCode.GET_ALL_TOPIC_CONFIG, Map.of())
-                .path("topicConfigTable")
-                .has(topic);
+        return topics().contains(topic);
+    }
+
+    Set<String> topics() throws IOException {
+        return keys(RequestCode.GET_ALL_TOPIC_CONFIG, "topicConfigTable");
+    }
+
+    Set<String> groups() throws IOException {
+        return keys(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, "subscriptionGroupTable");
+    }
+
+    /** Returns whether {@link #usePop} has taken effect for some group of a topic. Needs version 5. */
+    public boolean hasConsumeMode(String topic) throws IOException {
+        return keys(RequestCode.GET_ALL_MESSAGE_REQUEST_MODE, "messageRequestModeMap")
+                .contains(topic);
     }
 
     public void deleteTopic(String topic) throws IOException {
@@ -87,7 +101,6 @@ public final class BrokerAdmin {
         remoting.callWithJson(address, RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Map.of("groupName", group));
     }
 
-    /** Deletes a group with its offsets, as {@code mqadmin deleteSubGroup --removeOffset true} does. */
     /** Sets {@code consumeEnable=false}. */
     public void pauseGroup(String group) throws IOException {
         remoting.callWithJson(
@@ -96,6 +109,7 @@ public final class BrokerAdmin {
                 Map.of("groupName", group, "consumeEnable", false));
     }
 
+    /** Deletes a group with its offsets, as {@code mqadmin deleteSubGroup --removeOffset true} does. */
     public void deleteGroup(String group) throws IOException {
         // Version 4 and version 5 name the flag differently.
         remoting.call(
@@ -345,6 +359,15 @@ public final class BrokerAdmin {
     /** Returns the position after the last message of the commit log. */
     public long logEnd() throws IOException {
         return Long.parseLong(String.valueOf(runtimeInfo().get("commitLogMaxOffset")));
+    }
+
+    private Set<String> keys(int request, String table) throws IOException {
+        Set<String> keys = new HashSet<>();
+        remoting.callForJson(address, request, Map.of())
+                .required(table)
+                .fieldNames()
+                .forEachRemaining(keys::add);
+        return keys;
     }
 
     private static long number(RemotingCommand response, String field) {

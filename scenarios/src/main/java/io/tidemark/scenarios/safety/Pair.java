@@ -20,10 +20,11 @@ record Pair(Broker master, Broker slave) {
 
     /** Starts both, sends messages, and consumes some of them. */
     void begin(Trial trial, long consumed) throws IOException {
-        start();
+        startMaster();
+        trial.side().createTopicAndGroup(master);
+        startSlave();
         // A slave would copy them from its master, but only after up to a minute.
         trial.side().createTopicAndGroup(slave);
-        trial.side().createTopicAndGroup(master);
         trial.group().send(master, Trial.MESSAGES);
         awaitReplicated();
         trial.advance(master, consumed);
@@ -31,9 +32,17 @@ record Pair(Broker master, Broker slave) {
 
     /** Starts both in their roles. */
     void start() throws IOException {
-        makeMaster(master);
         // A slave learns its master's address from the name server when it starts, and otherwise only 10 s later.
+        startMaster();
+        startSlave();
+    }
+
+    private void startMaster() throws IOException {
+        makeMaster(master);
         master.start();
+    }
+
+    private void startSlave() throws IOException {
         launchSlave();
         slave.awaitStarted();
     }

@@ -67,7 +67,7 @@ final class WaitingClients {
         Broker master = replicas.awaitMaster();
         Broker slave = replicas.others(master).get(0);
         trial.side().createTopicAndGroup(master);
-        trial.side().createTopicAndGroup(slave);
+        replicas.awaitConfigCopied(master);
         trial.group().send(master, MESSAGES);
         trial.advance(master, EARLY);
         replicas.awaitReplicated(master);
