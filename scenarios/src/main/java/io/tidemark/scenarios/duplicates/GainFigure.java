@@ -66,12 +66,14 @@ public record GainFigure(String name, Workload workload, Protocol protocol, bool
         VerdictWatch verdicts = new VerdictWatch(stage.tidemark(), master.name());
         verdicts.await("the pair observes", verdict -> verdict.kind().equals("observing"));
 
-        Instant due = deployment.awaitSave().plus(deployment.cycle().dividedBy(2));
+        Instant copied = deployment.awaitSave();
+        Instant due = copied.plus(deployment.cycle().dividedBy(2));
         verdicts.await(
                 "the slave reports",
                 verdict -> VerdictWatch.hasReportedSince(verdict.members().get(1), due));
         Repeats forecast = Objects.requireNonNull(report(stage).brokers().get(0).running());
         deployment.fault().inject(master, traffic);
+        Instant killed = Instant.now();
         traffic.producer().stop();
         long repeated = 0;
         for (Traffic group : groups) {
@@ -91,6 +93,15 @@ public record GainFigure(String name, Workload workload, Protocol protocol, bool
             long third = deliveredThreeTimes(traffic);
             stage.report().note(third + " messages came a third time, which the report leaves out");
             repeated -= third;
+        }
+        if (workload != Workload.PLAIN) {
+            long unavoidable =
+                    workload == Workload.CHECKED ? UnavoidableRepeats.unrecordedChecks(successor, copied, killed) : 0;
+            for (Traffic group : groups) {
+                unavoidable += UnavoidableRepeats.unreplicated(successor, group);
+            }
+            stage.report().note(unavoidable + " messages would repeat in any mode, which the report leaves out");
+            repeated -= unavoidable;
         }
 
         stage.report()
