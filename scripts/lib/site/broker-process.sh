@@ -22,6 +22,11 @@ runs_from_home() { # PROCESS
     [[ -n $(find -L "$1/fd" -maxdepth 1 -samefile "${jars[0]}" -print -quit 2>/dev/null) ]]
 }
 
+# Compares the content, because each installation replaces the file, and another broker's may have brought this jar.
+runs_with_jar() { # JAR
+    [[ -n $(find "$process/fd" -lname '*/tidemark-broker*.jar*' -exec cmp -s {} "$1" \; -print -quit 2>/dev/null) ]]
+}
+
 find_process() {
     local each used doubt=''
     while read -r each; do

@@ -86,6 +86,9 @@ public final class GetStarted implements Scenario {
                                     "cp /opt/rocketmq/conf/{broker,unused}.conf; ! "
                                             + install.replace("broker.conf", "unused.conf")),
                             "broker.conf with -c"));
+            report.check(
+                    "a second run asks for the restart too",
+                    () -> requireText(runTwice(homes.get(0), install), "Now restart the broker"));
             gate = next("--allow-observing");
             roll(home -> run(home, install), gate);
             String figures = hosts.node(1).run(next("brokers report"));
@@ -120,6 +123,9 @@ public final class GetStarted implements Scenario {
             String check = next("brokers check");
             report.check(
                     "the broker is protected", () -> requireText(hosts.node(1).run(check), "PROTECTED"));
+            report.check(
+                    "a broker that runs with the jar needs no restart",
+                    () -> requireText(runTwice(homes.get(0), full), "needs no restart"));
         }
 
         void rehearse() throws Exception {
@@ -168,6 +174,12 @@ public final class GetStarted implements Scenario {
 
         private String run(LinkedRocketMq home, String commands) {
             return home.run(hosts.written(""), commands);
+        }
+
+        /** Returns the output of the second run. */
+        private String runTwice(LinkedRocketMq home, String commands) {
+            run(home, commands);
+            return run(home, commands);
         }
 
         /** Runs a step on the slave and then on the master. A restart and the check follow each. */

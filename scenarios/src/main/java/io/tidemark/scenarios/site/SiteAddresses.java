@@ -68,6 +68,13 @@ public final class SiteAddresses implements Scenario {
             translated/n1/install --upgrade
             tidemark groups list
             """.formatted(PUBLIC, OWN)));
+        report.check("each run asks for the restart that a changed setting needs, until it has happened", () -> {
+            host.run("echo positionsMax=900000 >>translated/n1/n1.conf");
+            requireText(host.run("translated/n1/install"), "Restart it");
+            requireText(host.run("translated/n1/install"), "Restart it");
+            requireText(host.run("systemctl restart tidemark@n1; translated/n1/install"), "n1 is running");
+            host.await("tidemark groups list");
+        });
         report.check("neither an invalid setting nor a truncated key reaches a running node", () -> {
             requireText(
                     host.run("echo positionsMax=many >>/etc/tidemark/n1.conf; ! translated/n1/install --upgrade"),
