@@ -54,7 +54,8 @@ final class ConnectionFailure {
         String what = "TLS handshake failed with " + address;
         if (isClosed(failure)) {
             return what + " (it closed the connection; it may not have TLS enabled): if the node has "
-                    + "tls.server.mode=disabled, turn TLS off in the client (no --tls options)";
+                    + "tls.server.mode=disabled, turn TLS off in the client (no --tls options);"
+                    + " otherwise its log has the reason";
         }
         return what + " (" + reason(failure) + ")" + certificateRemedy(failure);
     }

@@ -87,6 +87,19 @@ class ConnectionFailureTest {
     }
 
     @Test
+    void nodeWithTlsAtItsConnectionLimit() throws Exception {
+        TlsSettings tls = new TlsSettings(true, node, ClientAuth.NONE);
+        try (ServedStore served =
+                        new ServedStore(ServedStore.withTls(ServedStore.settings(1, Duration.ofMinutes(2)), tls));
+                TidemarkConnection first = TidemarkConnection.open(
+                        new ServerAddress(HOST, port(served)), LONG, TlsOptions.trusting(authority.certificate()))) {
+            first.status();
+
+            assertCause(port(served), withTls, "otherwise its log has the reason");
+        }
+    }
+
+    @Test
     void wrongCa() throws Exception {
         Path other = CertificateAuthority.create(directory.resolve("other")).certificate();
         try (ServedStore served = serve(node, ClientAuth.NONE)) {
