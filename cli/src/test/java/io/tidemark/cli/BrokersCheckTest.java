@@ -54,7 +54,8 @@ class BrokersCheckTest {
                         "Remedy: Fix.",
                         "a.b",
                         "5.3.3",
-                        "about 1,600 messages without Tidemark, and 4 with it.")
+                        "about 1,600 messages without Tidemark, and 4 with it.",
+                        "also repeat their last pull, and usually up to 0.3 s before it.")
                 .doesNotContain("exception", "covered")
                 .containsOnlyOnce("Cause.");
         assertThat(text.out()).contains("If all consumers restart");

@@ -27,6 +27,10 @@ public record BrokerSummary(
         @Nullable Repeats running,
         @Nullable Repeats restarted,
         List<Replica> members) {
+    /** The figures compare stored offsets, so they lack the commits that are still on their way. */
+    private static final String LEFT_OUT =
+            "Even with Tidemark, restarted consumers also repeat their last pull, and usually up to 0.3 s before it.";
+
     /**
      * A master or slave.
      *
@@ -70,10 +74,12 @@ public record BrokerSummary(
                 sentences.add("If consumers keep running: " + facts.running().inWords() + ".");
             }
             sentences.add("If all consumers restart: " + restarted.inWords() + besideFigure(facts.check()) + ".");
+            sentences.add(LEFT_OUT);
         } else if (verdict.repeatsWithout() >= 0 && verdict.repeatsWith() >= 0) {
             sentences.add("If all consumers restart, a " + verdict.judgedBy() + " now would repeat about "
                     + Words.count(verdict.repeatsWithout(), "message") + " without Tidemark, and "
                     + Words.number(verdict.repeatsWith()) + " with it" + besideFigure(facts.check()) + ".");
+            sentences.add(LEFT_OUT);
         }
         return new BrokerSummary(
                 verdict.broker(),

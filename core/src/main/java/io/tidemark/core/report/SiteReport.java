@@ -114,7 +114,7 @@ public record SiteReport(
                         .toList(),
                 failovers,
                 leftOut(brokers, retired),
-                "Consumers that keep running repeat only delayed and timer messages, retries, checked transactions and what they read with POP. The figures include the messages that a group's filter leaves out. They omit what consumers have not committed yet, which repeats with Tidemark too: the last pull, or up to 10 s for a lite pull consumer.",
+                "Consumers that keep running repeat only delayed and timer messages, retries, checked transactions and what they read with POP. The figures include the messages that a group's filter leaves out. They omit what has not reached Tidemark yet, which repeats with it too: the last pull, or up to 10 s for a lite pull consumer, and usually up to 0.3 s before that.",
                 losses);
     }
 
