@@ -10,6 +10,7 @@ import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.TakeoverRecord;
 import io.tidemark.scenarios.run.VerdictWatch;
+import io.tidemark.scenarios.traffic.Journal;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.time.Instant;
@@ -24,8 +25,14 @@ public record LiveFigure(Failure failure) implements Scenario {
     private static final int TOLERANCE_MESSAGES = 20;
     private static final int TOLERANCE_PERCENT = 20;
 
-    /** @param forecast the last verdict before the kill */
-    private record Kill(Broker master, Broker successor, BrokerVerdict forecast, int repeated) {}
+    /** The default of {@code tidemarkFlushIntervalMillis}. */
+    private static final long FLUSH_PAUSE_MILLIS = 250;
+
+    /**
+     * @param forecast the last verdict before the kill
+     * @param newest the number of messages that were consumed within one flush pause before the kill
+     */
+    private record Kill(Broker master, Broker successor, BrokerVerdict forecast, int repeated, int newest) {}
 
     @Override
     public String name() {
@@ -45,7 +52,13 @@ public record LiveFigure(Failure failure) implements Scenario {
         Report report = stage.report();
 
         Kill full = kill(report, deployment, verdicts, Verdict.PROTECTED);
-        compare(report, "repeats with Tidemark", full.forecast().repeatsWith(), full.repeated());
+        // A single broker's offsets wait for its next forced flush. The command names those repeats beside its figure.
+        int inPause = failure == Failure.RESTART ? Math.min(full.newest(), full.repeated()) : 0;
+        compare(
+                report,
+                "repeats with Tidemark, beside %d of a flush pause".formatted(inPause),
+                full.forecast().repeatsWith(),
+                full.repeated() - inPause);
         checkRecord(report, verdicts, full, "protected");
         compare(
                 report,
@@ -81,7 +94,12 @@ public record LiveFigure(Failure failure) implements Scenario {
                         verdict.members().get(verdict.members().size() - 1), due));
         traffic.killWith(master);
         traffic.producer().stop();
-        Tally before = Tally.of(List.of(), traffic.consumer().journal().consumed());
+        Journal journal = traffic.consumer().journal();
+        Tally before = Tally.of(List.of(), journal.consumed());
+        List<Journal.Delivery> deliveries = journal.deliveries();
+        Instant last =
+                Instant.ofEpochMilli(deliveries.get(deliveries.size() - 1).epochMillis());
+        int newest = journal.since(last.minusMillis(FLUSH_PAUSE_MILLIS)).size();
         report.require(
                 "the verdict at the kill is %s, with %d repeats without Tidemark and %d with it"
                         .formatted(forecast.verdict(), forecast.repeatsWithout(), forecast.repeatsWith()),
@@ -94,7 +112,7 @@ public record LiveFigure(Failure failure) implements Scenario {
         Tally after = traffic.drain(successor);
         traffic.consumer().kill();
         report.require(after.skipped() + " messages were skipped", after.skipped() == 0);
-        return new Kill(master, successor, forecast, after.since(before).duplicates());
+        return new Kill(master, successor, forecast, after.since(before).duplicates(), newest);
     }
 
     private static void compare(Report report, String what, long predicted, long actual) {
