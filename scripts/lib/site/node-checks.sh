@@ -49,6 +49,8 @@ check_accounts() {
 
 check_staged_settings() {
     systemctl is-active --quiet "$unit" || return 0
+    # A host may keep 0.6.0, which has no --check.
+    ((upgrade)) || [[ $package -ef /opt/tidemark-$version ]] || return 0
     "$package/bin/server" --check "$conf.tidemark-new" >/dev/null || refuse "$node would not start again. Correct $conf, or $here/$node.conf."
 }
 

@@ -79,6 +79,7 @@ public final class SiteAddresses implements Scenario {
             requireText(
                     host.run("echo positionsMax=many >>/etc/tidemark/n1.conf; ! translated/n1/install --upgrade"),
                     "would not start again");
+            requireText(host.run("! translated/n1/install"), "would not start again");
             requireText(host.run(": >translated/n1/n1.key; ! translated/n1/install"), "incomplete or damaged");
             host.run("tidemark groups list");
         });
