@@ -117,8 +117,9 @@ class SiteTest {
     void earlierInstallationKeepsItsModeAndLosesItsJar() throws IOException {
         Files.writeString(conf, "tidemarkServers=a:1,\\\n  b:1\nbrokerName=broker-a\ntidemarkStrict=true\n");
 
-        run("touch mq/lib/tidemark-broker-0.1.jar; " + INSTALL);
+        String output = run("touch mq/lib/tidemark-broker-0.1.jar; " + INSTALL);
 
+        assertThat(output).contains(run("cd mq/lib; ls tidemark*"));
         assertThat(settings())
                 .containsEntry("tidemarkMode", "full")
                 .containsKey("tidemarkStrict")
