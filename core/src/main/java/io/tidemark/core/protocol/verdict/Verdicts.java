@@ -230,7 +230,8 @@ public final class Verdicts {
     /** Lists a connected replica without a report, under its address for clients if an earlier report has that. */
     private void addSilent(Heard master, Peer peer) {
         successors.clear();
-        if (live.stream().anyMatch(heard -> heard.report().link().equals(peer.link()))) {
+        if (live.stream()
+                .anyMatch(heard -> heard.report().link().equals(peer.link()) || hasLost(heard, master, peer))) {
             return; // listed as unmatched
         }
         Heard last = take(quiet, heard -> heard.report().link().equals(peer.link()));
@@ -328,6 +329,11 @@ public final class Verdicts {
     /** A report from before the connection may be an earlier process's. */
     private static boolean isFromConnection(Heard slave, Heard master, Peer peer) {
         return slave.ageMillis() - master.ageMillis() <= peer.sinceMillis();
+    }
+
+    /** A slave reports the end of its connection while the last report of a killed master still lists it. */
+    private static boolean hasLost(Heard slave, Heard master, Peer peer) {
+        return slave.report().link().isEmpty() && isOnHost(slave, peer) && slave.ageMillis() < master.ageMillis();
     }
 
     private static boolean has(List<Peer> peers, String link) {

@@ -173,6 +173,23 @@ class VerdictsTest {
     }
 
     @Test
+    void theLastReportOfAKilledMasterInventsNoSecondSlave() {
+        Heard killed = aged(master(connected("s:40")), 5_000);
+        Heard disconnected = slave("s:1", "", "");
+
+        assertThat(expect("UNPROTECTED disconnected", killed, disconnected).members())
+                .extracting(BrokerVerdict.Member::address)
+                .containsExactly("m:1", "s:1");
+        // A connection from another host, or one that has outlasted the slave's report, is another slave's.
+        assertThat(expect("UNPROTECTED disconnected", killed, slave("t:1", "", ""))
+                        .members())
+                .hasSize(3);
+        assertThat(expect("UNPROTECTED disconnected", killed, aged(disconnected, 6_000))
+                        .members())
+                .hasSize(3);
+    }
+
+    @Test
     void aSlaveWithoutAConnectionIsUnprotected() {
         expect("UNPROTECTED disconnected", master(), slave("s:1", "", ""));
         expect("UNPROTECTED disconnected", master(lost("s:40"), connected("s:41")), SLAVE);
