@@ -49,8 +49,8 @@ check_accounts() {
 
 check_staged_settings() {
     systemctl is-active --quiet "$unit" || return 0
-    # A host may keep 0.6.0, which has no --check.
-    ((upgrade)) || [[ $package -ef /opt/tidemark-$version ]] || return 0
+    # Only before a restart, because --check reads the installed keys, which a run may be meant to repair. 0.6.0 has no --check.
+    ((upgrade)) || { [[ $package -ef /opt/tidemark-$version ]] && ! cmp -s "$conf" "$conf.tidemark-new"; } || return 0
     "$package/bin/server" --check "$conf.tidemark-new" >/dev/null || refuse "$node would not start again. Correct $conf, or $here/$node.conf."
 }
 

@@ -75,11 +75,16 @@ public final class SiteAddresses implements Scenario {
             requireText(host.run("systemctl restart tidemark@n1; translated/n1/install"), "n1 is running");
             host.await("tidemark groups list");
         });
+        report.check(
+                "a running node gets a lost key back",
+                () -> host.run("cd /etc/tidemark/tls; rm n1.key; ~/translated/n1/install; test -s n1.key"));
         report.check("neither an invalid setting nor a truncated key reaches a running node", () -> {
+            requireText(
+                    host.run("cp -a translated/n1 typo; echo connectionsMax=5k >>typo/n1.conf; ! typo/install"),
+                    "would not start again");
             requireText(
                     host.run("echo positionsMax=many >>/etc/tidemark/n1.conf; ! translated/n1/install --upgrade"),
                     "would not start again");
-            requireText(host.run("! translated/n1/install"), "would not start again");
             requireText(host.run(": >translated/n1/n1.key; ! translated/n1/install"), "incomplete or damaged");
             host.run("tidemark groups list");
         });
