@@ -50,6 +50,8 @@ record PlannedElection(String oldMode) implements Scenario {
         sendAndAwait(trial, groups, pair.master());
         // This one starts new polls.
         sendAndAwait(trial, groups, pair.master());
+        // Consumers get a message up to 100 ms before the slave does.
+        pair.awaitInSync();
 
         Broker master = pair.elect();
         trial.group().send(master, 3);
