@@ -40,8 +40,10 @@ public final class SurvivorScenarios {
                         Variant.OBSERVER),
                 new WholeLog(Distribution.V4_9),
                 new WholeLog(Distribution.V5_5),
-                new PlannedElection("full"),
-                new PlannedElection("observe")));
+                new PlannedElection("full", false),
+                new PlannedElection("observe", false),
+                new PlannedElection("full", true),
+                new PlannedElection("observe", true)));
         all.addAll(SynchronousPair.all());
         return all;
     }
