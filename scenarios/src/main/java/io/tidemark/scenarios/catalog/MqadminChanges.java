@@ -89,6 +89,11 @@ final class MqadminChanges {
     /** Needs a running consumer that has caught up, and no running producer. */
     void checkRunningGroup(Traffic traffic) throws InterruptedException {
         Report report = side.stage().report();
+        if (platform.compareTo(Platform.V5_1) <= 0) {
+            report.check(
+                    "a query does not overtake the commit that carries out a reset",
+                    () -> new OvertakenCommit(stored("mqadmin-overtaken")).check(10));
+        }
         report.check("mqadmin's skip of a running consumer is undone", () -> skipRunning(traffic));
         report.check("mqadmin's backward reset of a running consumer is an event, and no rewind", () -> {
             Map<Integer, Long> ends = traffic.awaitCaughtUp(broker);

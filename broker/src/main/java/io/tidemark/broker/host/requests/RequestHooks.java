@@ -101,6 +101,9 @@ public final class RequestHooks {
             return exchange.process();
         }
         AdminSession.of(exchange.connection.channel()).markAsConsumer();
+        if (!replicator.observes() && isConsumer(exchange)) {
+            replicator.resetsInFlight().awaitCommit(row, exchange.queueId());
+        }
         Exchange.Handler serve = same -> {
             resets.beforeQuery(offsets, row, exchange.queueId());
             sentResets.queried(row, exchange.queueId());

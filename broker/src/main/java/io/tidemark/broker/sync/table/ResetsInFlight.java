@@ -2,17 +2,19 @@ package io.tidemark.broker.sync.table;
 
 import io.tidemark.broker.wire.AdminCommand;
 import io.tidemark.broker.wire.Row;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resets of admin tools that consumers have not confirmed yet. Thread-safe; never blocks.
+ * The resets of admin tools that consumers have not confirmed yet. Thread-safe; only {@link #awaitCommit} blocks.
  *
  * <p>A running consumer confirms a reset by committing the new offset. After a client-side reset, only that commit moves the
  * broker's offset. A server-side reset moves the offset at once, but the consumer's next pull still commits the old one. Neither
@@ -24,6 +26,9 @@ public final class ResetsInFlight {
 
     /** A pull can wait for 30 s, and a 4.9 client takes another 10 s. */
     private static final long SERVER_SIDE_NANOS = TimeUnit.SECONDS.toNanos(40);
+
+    /** Well within 3 s, the shortest timeout that a client has for a query. */
+    private static final long QUERY_WAIT_MILLIS = 500;
 
     private static final int POSITIONS_MAX = 65_536;
 
@@ -41,6 +46,9 @@ public final class ResetsInFlight {
         final long from;
         final long to;
         final long deadlineNanos;
+
+        /** Opens when queries need not wait for the commit any more. */
+        final CountDownLatch queries = new CountDownLatch(1);
 
         Reset(AdminCommand command, boolean serverSide, long from, long to, long nowNanos) {
             this.command = command;
@@ -83,23 +91,43 @@ public final class ResetsInFlight {
         }
     }
 
+    /**
+     * Makes a consumer's query wait for the commit that carries out a client-side reset. The consumer sends that commit oneway
+     * and queries at once, and the broker handles the two on different threads. A query that came first would return the old
+     * offset, and the consumer would undo the reset.
+     *
+     * <p>The commit may never come. After one timeout, no query waits for the row's present resets.
+     */
+    public void awaitCommit(String row, int queueId) throws InterruptedException {
+        Reset reset = find(row, queueId);
+        if (reset != null && !reset.serverSide && !reset.queries.await(QUERY_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+            synchronized (this) {
+                rows.getOrDefault(row, Collections.emptyMap()).values().forEach(other -> other.queries.countDown());
+            }
+        }
+    }
+
     private @Nullable Reset confirmedBy(String row, int queueId, long offset) {
+        Reset reset = find(row, queueId);
+        return reset != null && reset.to == offset ? reset : null;
+    }
+
+    private @Nullable Reset find(String row, int queueId) {
         if (positions == 0) {
             return null;
         }
         synchronized (this) {
-            Map<Integer, Reset> resets = rows.get(row);
-            Reset reset = resets == null ? null : resets.get(queueId);
-            return reset != null && reset.to == offset && nanoClock.getAsLong() - reset.deadlineNanos < 0
-                    ? reset
-                    : null;
+            Reset reset = rows.getOrDefault(row, Collections.emptyMap()).get(queueId);
+            return reset != null && nanoClock.getAsLong() - reset.deadlineNanos < 0 ? reset : null;
         }
     }
 
     /** Forgets the reset of a position that has been set again. */
     public synchronized void remove(String row, int queueId) {
         Map<Integer, Reset> resets = rows.get(row);
-        if (resets != null && resets.remove(queueId) != null) {
+        Reset removed = resets == null ? null : resets.remove(queueId);
+        if (resets != null && removed != null) {
+            removed.queries.countDown();
             positions--;
             if (resets.isEmpty()) {
                 rows.remove(row);
