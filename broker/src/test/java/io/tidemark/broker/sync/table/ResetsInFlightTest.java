@@ -27,6 +27,19 @@ class ResetsInFlightTest {
     }
 
     @Test
+    void theCommitWakesAQueryThatIsAlreadyWaiting() throws Exception {
+        reset(false);
+        FutureTask<Boolean> query = query(0);
+        assertThat(runUntilItWaits(query).isAlive()).isTrue();
+
+        resets.committed(ROW, 0, 0);
+        query.get();
+
+        // A timeout would have ended the wait for the row's other queues too.
+        assertThat(queryWaits(1)).isTrue();
+    }
+
+    @Test
     void onlyOneQueryOfARowWaitsForCommitsThatDoNotCome() throws Exception {
         reset(false);
 
@@ -60,7 +73,14 @@ class ResetsInFlightTest {
 
     /** Interrupts a query as soon as it waits, so that its wait does not time out. */
     private boolean queryWaits(int queueId) throws Exception {
-        FutureTask<Boolean> interrupted = new FutureTask<>(() -> {
+        FutureTask<Boolean> interrupted = query(queueId);
+        runUntilItWaits(interrupted).interrupt();
+        return interrupted.get();
+    }
+
+    /** The result says whether the query was interrupted. */
+    private FutureTask<Boolean> query(int queueId) {
+        return new FutureTask<>(() -> {
             try {
                 resets.awaitCommit(ROW, queueId);
                 return false;
@@ -68,12 +88,14 @@ class ResetsInFlightTest {
                 return true;
             }
         });
-        Thread query = new Thread(interrupted);
-        query.start();
-        while (query.isAlive() && query.getState() != Thread.State.TIMED_WAITING) {
+    }
+
+    private static Thread runUntilItWaits(Runnable query) {
+        Thread thread = new Thread(query);
+        thread.start();
+        while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
-        query.interrupt();
-        return interrupted.get();
+        return thread;
     }
 }
