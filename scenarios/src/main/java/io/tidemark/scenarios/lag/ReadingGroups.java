@@ -6,6 +6,7 @@ import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.Tidemark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
@@ -55,7 +57,7 @@ final class ReadingGroups {
         second.admin().createTopic("extended", 1);
         second.admin().register();
         GroupStage.send(second, "extended", 0, "", 30);
-        groups.consumer("extended", "*").start();
+        startAndAwaitRead(groups.consumer("extended", "*"));
 
         groups.create("paused", 1, 25, 0);
         groups.broker().admin().pauseGroup("paused");
@@ -102,6 +104,26 @@ final class ReadingGroups {
         if (!halted.poll(10).isEmpty()) {
             halted.pause(List.of(new MessageQueue("halted", groups.broker().name(), 0)));
         }
+    }
+
+    /**
+     * To rebalance, a consumer asks a random broker for its group's members. If that broker lacks the group, the consumer gets no
+     * queue until it tries again after 20 s. {@code resume} makes it try at once.
+     */
+    private static void startAndAwaitRead(DefaultMQPushConsumer consumer) throws MQClientException {
+        AtomicBoolean hasRead = new AtomicBoolean();
+        consumer.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
+            hasRead.set(true);
+            return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
+        });
+        consumer.start();
+        Tidemark.awaitValue(
+                "whether " + consumer.getConsumerGroup() + " has read a message",
+                () -> {
+                    consumer.resume();
+                    return hasRead.get();
+                },
+                true);
     }
 
     private void blockAtOffset5(String name, int queues) throws IOException, MQClientException {
