@@ -302,7 +302,8 @@ public final class StoreRecord {
     public synchronized void recordSave(long mark) {
         savesAtStart = Long.MAX_VALUE;
         savedMark = files.hasOffsetFile() ? 0 : mark;
-        write(saves + 1);
+        // A copy of the store counts a save that has ended, even before this process has noticed it.
+        write(poll() + 1);
     }
 
     /** Records the rows that the broker is about to save. No other save of the offsets may be in progress. */

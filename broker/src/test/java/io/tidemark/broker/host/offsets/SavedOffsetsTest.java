@@ -87,6 +87,11 @@ class SavedOffsetsTest implements PluginLog {
             manager.persist();
             return this;
         }
+
+        Lineage lineage() {
+            return Lineage.parse(
+                    "1 cluster=east store=%d:%d seen=0 pop=0 log= table=".formatted(record.id(), record.saves()));
+        }
     }
 
     private Path file() {
@@ -321,6 +326,23 @@ class SavedOffsetsTest implements PluginLog {
         assertThat(new Run().record.isEdited()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyACopyFromBeforeAStopCountsAsOlderThanTidemarks(boolean lastSaveWasPolled) throws IOException {
+        Run run = new Run().save(40);
+        if (lastSaveWasPolled) {
+            run.record.update();
+        }
+        Path record = store.resolve("tidemark.started");
+        String copy = Files.readString(record);
+
+        run.record.recordSave(0);
+
+        assertThat(new Run().record.isOlderThan(run.lineage())).isFalse();
+        Files.writeString(record, copy);
+        assertThat(new Run().record.isOlderThan(run.lineage())).isTrue();
+    }
+
     @Test
     void aRecordThatCouldNotBeWrittenCountsAsOlderThanTidemarks() throws IOException {
         Run run = new Run().save(40);
@@ -329,8 +351,7 @@ class SavedOffsetsTest implements PluginLog {
         Path stale = Files.move(record, store.resolve("stale"));
         Files.createDirectory(record);
         run.record.recordSave(0);
-        Lineage published = Lineage.parse(
-                "1 cluster=east store=%d:%d seen=0 pop=0 log= table=".formatted(run.record.id(), run.record.saves()));
+        Lineage published = run.lineage();
         Files.move(stale, record, StandardCopyOption.REPLACE_EXISTING);
         errors.clear();
 
