@@ -37,6 +37,8 @@ record ManualCommands(Stage stage, Broker broker) {
         broker.admin().createGroup("test-abandoned");
         broker.admin().commit(TOPIC, "test-abandoned", 0, 0);
         OperatorTools tools = new OperatorTools(stage);
+        // The pages describe a running site. For its first 15 s, a lone broker has the verdict UNKNOWN.
+        tools.tidemark("brokers", "check", "--wait", "1m");
         for (ManualPage page : ManualPage.forUsers()) {
             long revision = prepare();
             if (page.commands().stream().anyMatch(command -> command.contains(BROKER_FILE))) {

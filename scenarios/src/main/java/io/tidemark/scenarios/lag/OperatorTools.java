@@ -65,7 +65,8 @@ public record OperatorTools(Stage stage) {
         try {
             if (!process.waitFor(ClusterNode.PATIENCE.toSeconds(), TimeUnit.SECONDS)
                     || process.exitValue() != exitCode) {
-                throw new IOException(String.join(" ", builder.command()) + " failed: " + Files.readString(errors));
+                throw new IOException(String.join(" ", builder.command()) + " failed: " + Files.readString(errors)
+                        + Files.readString(out));
             }
             return new Output(Files.readString(out), Files.readString(errors));
         } finally {
