@@ -17,6 +17,8 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
@@ -46,8 +48,15 @@ final class ClientSideResets {
     /** Within that pause, and after the client has dropped its queue. */
     private static final long WAKE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /**
+     * How long a consumer that connects after a reset has for its query. A Java client that gets the request during its first
+     * rebalance keeps two pull loops for each queue, and consumes every message twice until it restarts.
+     */
+    private static final long FIRST_QUERY_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private final BrokerController controller;
     private final PluginLog logger;
+    private final LongSupplier clock;
 
     /** The pending resets, by row name and queue id. */
     private final Map<List<Object>, Pending> pending = new ConcurrentHashMap<>();
@@ -55,12 +64,15 @@ final class ClientSideResets {
     /** The last reset that was sent for each position, until its query. It outlasts {@link #cancel}, which no client learns of. */
     private final Map<List<Object>, Pending> unqueried = new ConcurrentHashMap<>();
 
-    private static final class Pending {
+    private final class Pending {
         final long offset;
-        volatile long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
+        volatile long deadlineNanos = clock.getAsLong() + TIMEOUT_NANOS;
 
         /** The ids of the consumers that need not be sent this reset any more. */
         final Set<String> notified = ConcurrentHashMap.newKeySet();
+
+        /** When to notify each consumer that has connected since the reset, by its id. */
+        final Map<String, Long> dueNanos = new ConcurrentHashMap<>();
 
         /** When to end the long polls of the consumers that were notified last; null if that is done. */
         volatile @Nullable Long wakeNanos;
@@ -70,13 +82,24 @@ final class ClientSideResets {
         }
 
         boolean isExpired() {
-            return System.nanoTime() - deadlineNanos >= 0;
+            return clock.getAsLong() - deadlineNanos >= 0;
+        }
+
+        /** The first call for a consumer starts its time for a query, and keeps the reset from expiring meanwhile. */
+        boolean isDue(String clientId) {
+            long now = clock.getAsLong();
+            long due = dueNanos.computeIfAbsent(clientId, id -> now + FIRST_QUERY_NANOS);
+            if (deadlineNanos - due < FIRST_QUERY_NANOS) {
+                deadlineNanos = due + FIRST_QUERY_NANOS;
+            }
+            return now - due >= 0;
         }
     }
 
-    ClientSideResets(BrokerController controller, PluginLog logger) {
+    ClientSideResets(BrokerController controller, PluginLog logger, LongSupplier clock) {
         this.controller = controller;
         this.logger = logger;
+        this.clock = clock;
     }
 
     void redirect(String row, Map<Integer, Long> offsets) {
@@ -84,7 +107,7 @@ final class ClientSideResets {
         // POP uses the broker's table of resets even if pulls do not.
         offsets.forEach((queueId, offset) -> Symbol.ASSIGN_RESET.call(
                 controller.getConsumerOffsetManager(), RowNames.topic(row), RowNames.group(row), queueId, offset));
-        notifyConsumers(row);
+        notifyConsumers(row, clientId -> true);
     }
 
     private Pending next(String row, int queueId, long offset) {
@@ -95,14 +118,14 @@ final class ClientSideResets {
                 if (client.getLanguage() == LanguageCode.JAVA && earlier.notified.contains(client.getClientId())) {
                     reset.notified.add(client.getClientId());
                     reset.wakeNanos = earlier.wakeNanos;
-                    reset.deadlineNanos = System.nanoTime() + UNSENT_TIMEOUT_NANOS;
+                    reset.deadlineNanos = clock.getAsLong() + UNSENT_TIMEOUT_NANOS;
                 }
             }
         }
         return reset;
     }
 
-    /** Also notifies the consumers that have connected since the reset, as they do after a restart of the broker. */
+    /** Also notifies the consumers that have connected since the reset and do not query, as after a restart of the broker. */
     boolean isPending(String row, int queueId) {
         Pending reset = pending.get(ConsumerResets.key(row, queueId));
         if (reset == null || reset.isExpired()) {
@@ -116,7 +139,7 @@ final class ClientSideResets {
             return false;
         }
         if (consumers(row).values().stream().anyMatch(client -> !reset.notified.contains(client.getClientId()))) {
-            notifyConsumers(row);
+            notifyConsumers(row, reset::isDue);
         }
         endLongPollsIfDue(row, queueId, reset);
         return true;
@@ -128,7 +151,7 @@ final class ClientSideResets {
      */
     private void endLongPollsIfDue(String row, int queueId, Pending reset) {
         Long dueNanos = reset.wakeNanos;
-        if (dueNanos != null && System.nanoTime() - dueNanos >= 0) {
+        if (dueNanos != null && clock.getAsLong() - dueNanos >= 0) {
             reset.wakeNanos = null;
             controller.getPullRequestHoldService().notifyMessageArriving(RowNames.topic(row), queueId, Long.MAX_VALUE);
         }
@@ -160,18 +183,21 @@ final class ClientSideResets {
         return Exchange.consumers(controller, RowNames.group(row));
     }
 
-    private void notifyConsumers(String row) {
+    private void notifyConsumers(String row, Predicate<String> isDue) {
         Map<Integer, Long> positions =
                 controller.getConsumerOffsetManager().getOffsetTable().get(row);
         Set<Integer> queueIds = positions == null ? Collections.emptySet() : positions.keySet();
         consumers(row).forEach((channel, client) -> {
+            if (!isDue.test(client.getClientId())) {
+                return;
+            }
             Map<Integer, Long> offsets = new TreeMap<>();
             for (int queueId : queueIds) {
                 Pending reset = pending.get(ConsumerResets.key(row, queueId));
                 if (reset != null && channel.isActive() && reset.notified.add(client.getClientId())) {
                     unqueried.put(ConsumerResets.key(row, queueId), reset);
                     offsets.put(queueId, reset.offset);
-                    reset.wakeNanos = System.nanoTime() + WAKE_NANOS;
+                    reset.wakeNanos = clock.getAsLong() + WAKE_NANOS;
                 }
             }
             if (!offsets.isEmpty()) {

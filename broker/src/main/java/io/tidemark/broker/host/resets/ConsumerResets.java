@@ -28,7 +28,7 @@ public final class ConsumerResets {
 
     public ConsumerResets(BrokerController controller, PluginLog logger) {
         this.controller = controller;
-        this.clientSide = new ClientSideResets(controller, logger);
+        this.clientSide = new ClientSideResets(controller, logger, System::nanoTime);
         this.manager = controller.getConsumerOffsetManager();
     }
 
