@@ -27,7 +27,7 @@ public abstract class Connection {
     protected abstract @Nullable String clientId(String group);
 
     /** Whether both are this connection, or look like the two connections of one client. */
-    final boolean isPairedWith(Connection other) {
+    public final boolean isPairedWith(Connection other) {
         return equals(other) || (isSecondary != other.isSecondary && host.equals(other.host));
     }
 }

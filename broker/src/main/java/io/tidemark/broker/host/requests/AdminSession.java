@@ -3,10 +3,9 @@ package io.tidemark.broker.host.requests;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
+import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.AdminCommand;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -86,17 +85,9 @@ final class AdminSession {
     static AdminSession of(Channel channel) {
         Attribute<AdminSession> attribute = channel.attr(KEY);
         if (attribute.get() == null) {
-            attribute.compareAndSet(null, new AdminSession(hostOf(channel), System::nanoTime));
+            attribute.compareAndSet(null, new AdminSession(ChannelConnection.hostOf(channel), System::nanoTime));
         }
         return attribute.get();
-    }
-
-    /** Returns the client's IP address. */
-    static String hostOf(Channel channel) {
-        SocketAddress remote = channel.remoteAddress();
-        return remote instanceof InetSocketAddress && !((InetSocketAddress) remote).isUnresolved()
-                ? ((InetSocketAddress) remote).getAddress().getHostAddress()
-                : "unknown";
     }
 
     /** Notes that the connection has asked where to resume a queue, as consumers and proxies do, and admin tools do not. */

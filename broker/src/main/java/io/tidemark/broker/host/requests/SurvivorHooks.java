@@ -1,9 +1,7 @@
 package io.tidemark.broker.host.requests;
 
-import io.netty.channel.Channel;
-import io.netty.util.Attribute;
-import io.netty.util.AttributeKey;
 import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.survivor.Connection;
@@ -15,12 +13,9 @@ import io.tidemark.broker.survivor.Survivors;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.RowNames;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -33,8 +28,6 @@ public final class SurvivorHooks {
     private static final int FLAG_LITE_PULL = 0x10;
 
     private static final long WAIT_MILLIS = 200;
-
-    private static final AttributeKey<Connection> CONNECTION = AttributeKey.valueOf("tidemark.connection");
 
     private final BrokerController controller;
     private final Replicator replicator;
@@ -172,35 +165,6 @@ public final class SurvivorHooks {
     }
 
     private Connection connection(Exchange exchange) {
-        Channel channel = exchange.connection.channel();
-        Attribute<Connection> attribute = channel.attr(CONNECTION);
-        if (attribute.get() == null) {
-            SocketAddress local = channel.localAddress();
-            boolean isSecondary = local instanceof InetSocketAddress
-                    && ((InetSocketAddress) local).getPort()
-                            != controller.getNettyServerConfig().getListenPort();
-            attribute.compareAndSet(null, new ChannelConnection(channel, isSecondary));
-        }
-        return attribute.get();
-    }
-
-    private final class ChannelConnection extends Connection {
-        private final Channel channel;
-
-        ChannelConnection(Channel channel, boolean isSecondary) {
-            super(AdminSession.hostOf(channel), isSecondary);
-            this.channel = channel;
-        }
-
-        @Override
-        protected boolean isOpen() {
-            return channel.isActive();
-        }
-
-        @Override
-        protected @Nullable String clientId(String group) {
-            ClientChannelInfo client = Exchange.consumers(controller, group).get(channel);
-            return client == null ? null : client.getClientId();
-        }
+        return ChannelConnection.of(controller, exchange.connection.channel());
     }
 }

@@ -1,0 +1,56 @@
+package io.tidemark.broker.host.remoting;
+
+import io.netty.channel.Channel;
+import io.netty.util.Attribute;
+import io.netty.util.AttributeKey;
+import io.tidemark.broker.survivor.Connection;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ClientChannelInfo;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link Connection} of one of the broker's channels. Thread-safe. */
+public final class ChannelConnection extends Connection {
+    private static final AttributeKey<ChannelConnection> KEY = AttributeKey.valueOf("tidemark.connection");
+
+    private final BrokerController controller;
+    private final Channel channel;
+
+    private ChannelConnection(BrokerController controller, Channel channel, boolean isSecondary) {
+        super(hostOf(channel), isSecondary);
+        this.controller = controller;
+        this.channel = channel;
+    }
+
+    public static ChannelConnection of(BrokerController controller, Channel channel) {
+        Attribute<ChannelConnection> attribute = channel.attr(KEY);
+        if (attribute.get() == null) {
+            SocketAddress local = channel.localAddress();
+            boolean isSecondary = local instanceof InetSocketAddress
+                    && ((InetSocketAddress) local).getPort()
+                            != controller.getNettyServerConfig().getListenPort();
+            attribute.compareAndSet(null, new ChannelConnection(controller, channel, isSecondary));
+        }
+        return attribute.get();
+    }
+
+    /** Returns the client's IP address. */
+    public static String hostOf(Channel channel) {
+        SocketAddress remote = channel.remoteAddress();
+        return remote instanceof InetSocketAddress && !((InetSocketAddress) remote).isUnresolved()
+                ? ((InetSocketAddress) remote).getAddress().getHostAddress()
+                : "unknown";
+    }
+
+    @Override
+    public boolean isOpen() {
+        return channel.isActive();
+    }
+
+    @Override
+    protected @Nullable String clientId(String group) {
+        ClientChannelInfo client = Exchange.consumers(controller, group).get(channel);
+        return client == null ? null : client.getClientId();
+    }
+}
