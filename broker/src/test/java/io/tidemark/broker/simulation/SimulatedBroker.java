@@ -337,7 +337,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     }
 
     @Override
-    public void reset(String row, Map<Integer, Long> offsets) {
+    public void reset(String row, Map<Integer, Long> offsets, boolean isLoad) {
         interfere("resets");
         offsets.forEach((queueId, offset) -> {
             Position position = Position.of(row, queueId);

@@ -276,7 +276,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     }
 
     @Override
-    public void reset(String row, Map<Integer, Long> offsets) {
+    public void reset(String row, Map<Integer, Long> offsets, boolean isLoad) {
         offsets.forEach((queueId, offset) -> {
             commit(row, queueId, offset);
             pendingResets.add(row + "/" + queueId);

@@ -150,13 +150,13 @@ public final class StockOffsetTable implements BrokerOffsets {
     }
 
     @Override
-    public void reset(String row, Map<Integer, Long> offsets) {
+    public void reset(String row, Map<Integer, Long> offsets, boolean isLoad) {
         checkChange(row);
         Map<Integer, Long> live = table.get(row);
         Map<Integer, Long> before = live == null ? Collections.emptyMap() : new HashMap<>(live);
         resetListener.reset(row, before, offsets, () -> {
             offsets.forEach((queueId, offset) -> commit(row, queueId, offset));
-            resets.redirect(row, offsets);
+            resets.redirect(row, offsets, isLoad);
         });
     }
 

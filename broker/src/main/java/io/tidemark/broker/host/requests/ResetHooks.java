@@ -2,6 +2,7 @@ package io.tidemark.broker.host.requests;
 
 import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.remoting.Exchange;
+import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.lag.SentResets;
 import io.tidemark.broker.lag.SentResets.Commit;
 import io.tidemark.broker.lag.SentResets.Delivery;
@@ -22,13 +23,19 @@ public final class ResetHooks {
 
     private final Replicator replicator;
     private final SentResets resets;
+    private final ConsumerResets consumers;
     final PullOffsets pulls;
     private final Predicate<String> isStaticTopic;
 
-    public ResetHooks(Replicator replicator, SentResets resets, PullOffsets pulls, Predicate<String> isStaticTopic) {
-
+    public ResetHooks(
+            Replicator replicator,
+            SentResets resets,
+            ConsumerResets consumers,
+            PullOffsets pulls,
+            Predicate<String> isStaticTopic) {
         this.replicator = replicator;
         this.resets = resets;
+        this.consumers = consumers;
         this.pulls = pulls;
         this.isStaticTopic = isStaticTopic;
     }
@@ -55,6 +62,7 @@ public final class ResetHooks {
         }
         String row = RowNames.of(position.topic, position.group);
         int queueId = position.queueId;
+        consumers.requested(row, queueId, exchange.connection.channel());
         resets.pulled(row, queueId, offset, Math.max(0, exchange.number("maxMsgNums")));
         if ((flags & PullHook.FLAG_COMMIT) != 0 && !admits(exchange, row, queueId, true)) {
             exchange.request.addExtField("sysFlag", Long.toString(flags & ~PullHook.FLAG_COMMIT));
@@ -72,6 +80,7 @@ public final class ResetHooks {
 
     /** Returns whether to store a consumer's commit that is a request of its own. */
     boolean admitsCommit(Exchange exchange, String row, int queueId) {
+        consumers.requested(row, queueId, exchange.connection.channel());
         if (!resets.isEmpty()) {
             resets.served(row, queueId, pulls.of(row).getOrDefault(queueId, -1L));
         }

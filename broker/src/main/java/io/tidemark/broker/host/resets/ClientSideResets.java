@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.PluginLog;
@@ -32,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A Java client sleeps for 10 s per request, on a thread that also completes its own requests. More requests make those time out, and
  * it reconnects. So it is known by its id, and gets no second request for a queue before its query, which returns the latest offset.
+ *
+ * <p>If a rebalance that is in progress adds a queue that the request names, the client keeps two pull loops for it, and consumes every
+ * message twice until it restarts. Consumers rebalance when they connect, and their queries wait for a load. So only an operator's
+ * reset is sent to all consumers at once, as RocketMQ does. After a load, and if it connects later, a consumer is sent only the
+ * queues that it pulls or commits without a query.
  */
 final class ClientSideResets {
     private static final int RESET_CONSUMER_CLIENT_OFFSET = 220;
@@ -48,11 +54,8 @@ final class ClientSideResets {
     /** Within that pause, and after the client has dropped its queue. */
     private static final long WAKE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /**
-     * How long a consumer that connects after a reset has for its query. A Java client that gets the request during its first
-     * rebalance keeps two pull loops for each queue, and consumes every message twice until it restarts.
-     */
-    private static final long FIRST_QUERY_NANOS = TimeUnit.SECONDS.toNanos(3);
+    /** How long to wait for a consumer's other queues, because each request is a pause. It commits them all every 5 s. */
+    private static final long GATHER_NANOS = TimeUnit.SECONDS.toNanos(6);
 
     private final BrokerController controller;
     private final PluginLog logger;
@@ -71,8 +74,8 @@ final class ClientSideResets {
         /** The ids of the consumers that need not be sent this reset any more. */
         final Set<String> notified = ConcurrentHashMap.newKeySet();
 
-        /** When to notify each consumer that has connected since the reset, by its id. */
-        final Map<String, Long> dueNanos = new ConcurrentHashMap<>();
+        /** The connections that have pulled or committed the queue since the reset, and when each did so first. */
+        final Map<ChannelConnection, Long> holders = new ConcurrentHashMap<>();
 
         /** When to end the long polls of the consumers that were notified last; null if that is done. */
         volatile @Nullable Long wakeNanos;
@@ -85,14 +88,22 @@ final class ClientSideResets {
             return clock.getAsLong() - deadlineNanos >= 0;
         }
 
-        /** The first call for a consumer starts its time for a query, and keeps the reset from expiring meanwhile. */
-        boolean isDue(String clientId) {
+        boolean isHeldBy(Channel consumer) {
+            return isHeldBy(consumer, 0);
+        }
+
+        boolean isHeldBy(Channel consumer, long forNanos) {
+            ChannelConnection connection = ChannelConnection.of(controller, consumer);
+            return holders.entrySet().stream()
+                    .anyMatch(holder -> holder.getKey().isOpen()
+                            && holder.getKey().isPairedWith(connection)
+                            && clock.getAsLong() - holder.getValue() >= forNanos);
+        }
+
+        void markSent() {
             long now = clock.getAsLong();
-            long due = dueNanos.computeIfAbsent(clientId, id -> now + FIRST_QUERY_NANOS);
-            if (deadlineNanos - due < FIRST_QUERY_NANOS) {
-                deadlineNanos = due + FIRST_QUERY_NANOS;
-            }
-            return now - due >= 0;
+            wakeNanos = now + WAKE_NANOS;
+            deadlineNanos = now + Math.max(TIMEOUT_NANOS, deadlineNanos - now);
         }
     }
 
@@ -102,12 +113,14 @@ final class ClientSideResets {
         this.clock = clock;
     }
 
-    void redirect(String row, Map<Integer, Long> offsets) {
+    void redirect(String row, Map<Integer, Long> offsets, boolean isLoad) {
         offsets.forEach((queueId, offset) -> pending.put(ConsumerResets.key(row, queueId), next(row, queueId, offset)));
         // POP uses the broker's table of resets even if pulls do not.
         offsets.forEach((queueId, offset) -> Symbol.ASSIGN_RESET.call(
                 controller.getConsumerOffsetManager(), RowNames.topic(row), RowNames.group(row), queueId, offset));
-        notifyConsumers(row, clientId -> true);
+        if (!isLoad) {
+            consumers(row).forEach((channel, client) -> send(row, channel, client, reset -> true));
+        }
     }
 
     private Pending next(String row, int queueId, long offset) {
@@ -125,9 +138,19 @@ final class ClientSideResets {
         return reset;
     }
 
-    /** Also notifies the consumers that have connected since the reset and do not query, as after a restart of the broker. */
+    void requested(String row, int queueId, Channel channel) {
+        Pending reset = pending.isEmpty() ? null : pending.get(ConsumerResets.key(row, queueId));
+        if (reset != null) {
+            reset.holders.putIfAbsent(ChannelConnection.of(controller, channel), clock.getAsLong());
+        }
+    }
+
+    /** Also sends the reset to the consumers that continue from their own offsets, as after a restart of the broker. */
     boolean isPending(String row, int queueId) {
         Pending reset = pending.get(ConsumerResets.key(row, queueId));
+        if (reset != null) {
+            sendToHolders(row, reset);
+        }
         if (reset == null || reset.isExpired()) {
             if (reset != null && !reset.notified.isEmpty()) {
                 logger.warn(
@@ -138,11 +161,21 @@ final class ClientSideResets {
             cancel(row, queueId);
             return false;
         }
-        if (consumers(row).values().stream().anyMatch(client -> !reset.notified.contains(client.getClientId()))) {
-            notifyConsumers(row, reset::isDue);
-        }
         endLongPollsIfDue(row, queueId, reset);
         return true;
+    }
+
+    private void sendToHolders(String row, Pending reset) {
+        consumers(row).forEach((channel, client) -> {
+            if (reset.notified.contains(client.getClientId()) || !reset.isHeldBy(channel)) {
+                return;
+            }
+            if (reset.isExpired()
+                    || reset.isHeldBy(channel, GATHER_NANOS)
+                    || resets(row).values().stream().noneMatch(each -> each.holders.isEmpty())) {
+                send(row, channel, client, each -> each.isHeldBy(channel));
+            }
+        });
     }
 
     /**
@@ -183,29 +216,32 @@ final class ClientSideResets {
         return Exchange.consumers(controller, RowNames.group(row));
     }
 
-    private void notifyConsumers(String row, Predicate<String> isDue) {
+    /** Returns a row's pending resets, by queue id. */
+    private Map<Integer, Pending> resets(String row) {
         Map<Integer, Long> positions =
                 controller.getConsumerOffsetManager().getOffsetTable().get(row);
-        Set<Integer> queueIds = positions == null ? Collections.emptySet() : positions.keySet();
-        consumers(row).forEach((channel, client) -> {
-            if (!isDue.test(client.getClientId())) {
-                return;
-            }
-            Map<Integer, Long> offsets = new TreeMap<>();
-            for (int queueId : queueIds) {
-                Pending reset = pending.get(ConsumerResets.key(row, queueId));
-                if (reset != null && channel.isActive() && reset.notified.add(client.getClientId())) {
-                    unqueried.put(ConsumerResets.key(row, queueId), reset);
-                    offsets.put(queueId, reset.offset);
-                    reset.wakeNanos = clock.getAsLong() + WAKE_NANOS;
-                }
-            }
-            if (!offsets.isEmpty()) {
-                String brokerName = controller.getBrokerConfig().getBrokerName();
-                channel.writeAndFlush(request(row, brokerName, offsets, client.getLanguage()))
-                        .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+        Map<Integer, Pending> resets = new TreeMap<>();
+        for (int queueId : positions == null ? Collections.<Integer>emptySet() : positions.keySet()) {
+            resets.compute(queueId, (id, none) -> pending.get(ConsumerResets.key(row, id)));
+        }
+        return resets;
+    }
+
+    /** Sends a consumer one request with the selected resets of a row, except those that it has been sent. */
+    private void send(String row, Channel channel, ClientChannelInfo client, Predicate<Pending> isSelected) {
+        Map<Integer, Long> offsets = new TreeMap<>();
+        resets(row).forEach((queueId, reset) -> {
+            if (isSelected.test(reset) && channel.isActive() && reset.notified.add(client.getClientId())) {
+                unqueried.put(ConsumerResets.key(row, queueId), reset);
+                offsets.put(queueId, reset.offset);
+                reset.markSent();
             }
         });
+        if (!offsets.isEmpty()) {
+            String brokerName = controller.getBrokerConfig().getBrokerName();
+            channel.writeAndFlush(request(row, brokerName, offsets, client.getLanguage()))
+                    .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+        }
     }
 
     /** Builds request 220. The header and body classes are in a different package in each major version. */

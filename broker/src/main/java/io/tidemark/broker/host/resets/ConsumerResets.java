@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.resets;
 
+import io.netty.channel.Channel;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.PluginLog;
@@ -51,13 +52,13 @@ public final class ConsumerResets {
     }
 
     /** Redirects the consumers of a row's queues, whose new offsets are already in the broker's table. */
-    public void redirect(String row, Map<Integer, Long> offsets) {
+    public void redirect(String row, Map<Integer, Long> offsets, boolean isLoad) {
         announce(row, offsets);
         offsets.keySet().forEach(queueId -> cancel(row, queueId));
         if (usesServerSide()) {
             assign(row, offsets);
         } else {
-            clientSide.redirect(row, offsets);
+            clientSide.redirect(row, offsets, isLoad);
         }
     }
 
@@ -65,7 +66,7 @@ public final class ConsumerResets {
     public boolean isPending(String row, int queueId) {
         Long offset = assignedOffset(row, queueId);
         if (offset != null && !usesServerSide()) {
-            redirect(row, Collections.singletonMap(queueId, offset));
+            redirect(row, Collections.singletonMap(queueId, offset), /* isLoad= */ false);
         }
         return offset != null || clientSide.isPending(row, queueId);
     }
@@ -78,6 +79,11 @@ public final class ConsumerResets {
 
     public void beforeQuery(BrokerOffsets table, String row, int queueId) {
         clientSide.beforeQuery(table, row, queueId);
+    }
+
+    /** Records that a connection has pulled or committed a queue. */
+    public void requested(String row, int queueId, Channel channel) {
+        clientSide.requested(row, queueId, channel);
     }
 
     public void afterSynchronousCommit(String row, int queueId) {

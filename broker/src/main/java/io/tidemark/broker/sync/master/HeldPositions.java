@@ -18,10 +18,12 @@ import java.util.Set;
 final class HeldPositions {
     private final BrokerOffsets offsets;
     private final TableCopy copy;
+    private final boolean isLoad;
 
-    HeldPositions(BrokerOffsets offsets, TableCopy copy) {
+    HeldPositions(BrokerOffsets offsets, TableCopy copy, boolean isLoad) {
         this.offsets = offsets;
         this.copy = copy;
+        this.isLoad = isLoad;
     }
 
     /**
@@ -30,7 +32,7 @@ final class HeldPositions {
      */
     void reset(String row, Map<Integer, Long> positions) {
         if (!positions.isEmpty()) {
-            offsets.reset(row, positions);
+            offsets.reset(row, positions, isLoad);
             copy.held().computeIfAbsent(row, name -> new HashSet<>()).addAll(positions.keySet());
             List<Integer> lowered = new ArrayList<>(positions.keySet());
             lowered.removeIf(queueId -> Objects.equals(positions.get(queueId), copy.get(row, queueId)));

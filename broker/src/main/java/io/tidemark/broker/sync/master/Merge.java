@@ -78,7 +78,7 @@ final class Merge {
                 : Math.min(Math.max(origin.state.appliedRevision, evidence.lineage.appliedRevision), stored.revision);
         this.moved = origin.table.changes();
         this.copy = new TableCopy(store.offsets);
-        this.held = new HeldPositions(store.offsets, copy);
+        this.held = new HeldPositions(store.offsets, copy, /* isLoad= */ true);
     }
 
     /** Changes the broker's table, and returns a copy of it whose next comparison reports all that Tidemark must still get. */

@@ -156,7 +156,7 @@ final class Publisher {
         this.claim = stored.claim;
         this.token = stored.claim.token;
         this.copy = copy;
-        this.held = new HeldPositions(context.store.offsets, copy);
+        this.held = new HeldPositions(context.store.offsets, copy, /* isLoad= */ false);
         this.incoming = new IncomingChanges(context.store, context.inbox, context.control, context.notices, copy, held);
         this.skipped = new SkippedPositions(context.logger, context.notices);
         this.adminWrites = new AdminWrites(context.inbox, context.logger, copy, stored.claim);

@@ -39,8 +39,12 @@ public interface BrokerOffsets {
     /** Removes a row and its pending resets. */
     void remove(String row);
 
-    /** Sets offsets, and makes the group's running consumers continue from them. */
-    void reset(String row, Map<Integer, Long> offsets);
+    /**
+     * Sets offsets, and makes the group's running consumers continue from them.
+     *
+     * @param isLoad whether the reset is part of a load, for which starting consumers may be waiting
+     */
+    void reset(String row, Map<Integer, Long> offsets, boolean isLoad);
 
     /** Whether the position was {@linkplain #reset reset}, and no consumer has picked up the new offset yet. */
     boolean isResetPending(String row, int queueId);

@@ -1,0 +1,131 @@
+package io.tidemark.scenarios.clients;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.safety.Trial;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Without {@code useServerSideResetOffset}, groups are reset while their broker is down. Consumers that outlive the broker must be sent
+ * the reset. Those that start later must not: a Java client that gets it during a rebalance consumes every message twice from then on.
+ */
+record ResetAtStart(Distribution release) implements Scenario {
+    private static final int BATCH = 10 * Traffic.QUEUES;
+
+    /** Longer than the pause of a client that was sent a reset. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(13);
+
+    private static final Duration SLOW_REBALANCE = Duration.ofSeconds(8);
+    private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(60);
+
+    @Override
+    public String name() {
+        return "reset-at-start-" + release.version();
+    }
+
+    @Override
+    public String description() {
+        return "a starting broker loads client-side resets, while some consumers run and others start";
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        stage.start(1);
+        stage.allow("rewound");
+        Side side = stage.side(BrokerKind.PLUGIN);
+        Broker broker = side.broker("broker", release, JavaRuntime.current());
+        broker.set("useServerSideResetOffset", false);
+        broker.set("tidemarkAttachTimeoutMillis", 60_000);
+        broker.start();
+        broker.admin().createTopic(side.topic(), Traffic.QUEUES);
+        send(side, broker, 0);
+        stage.nameServer().awaitMaster(side.topic(), broker);
+
+        CountingConsumer pulling = caughtUp(side, broker, "only-pulls");
+        CountingConsumer committing = caughtUp(side, broker, "only-commits-on-second-port");
+        CountingConsumer waiting = caughtUp(side, broker, "starts-during-load");
+        CountingConsumer slow = caughtUp(side, broker, "rebalances-slowly");
+        List<CountingConsumer> all = List.of(pulling, committing, waiting, slow);
+
+        pulling.client.setPersistConsumerOffsetInterval(600_000);
+        committing.client.setVipChannelEnabled(true);
+        for (CountingConsumer survivor : List.of(pulling, committing)) {
+            survivor.client.start();
+            broker.process().await(survivor + " has its queues", () -> survivor.queues() == Traffic.QUEUES);
+        }
+        committing.client.suspend();
+        broker.stop();
+        for (CountingConsumer consumer : all) {
+            stage.tidemark().reset(broker, side.topic(), consumer.toString(), allAt(0));
+        }
+
+        startDuringLoad(side, broker, waiting);
+        slow.delayRebalance(SLOW_REBALANCE);
+        slow.client.start();
+        awaitMessages(all, BATCH);
+        Thread.sleep(SETTLE_TIME.toMillis());
+        send(side, broker, BATCH);
+        awaitMessages(all, 2 * BATCH);
+        for (CountingConsumer consumer : all) {
+            stage.report().check(consumer + " receives each message once, and Tidemark has its offsets", () -> {
+                stage.tidemark().awaitOffsets(broker, side.topic(), consumer.toString(), allAt(2 * BATCH));
+                Report.requireEqual("different messages", consumer.distinct(), 2 * BATCH);
+                Report.requireEqual("deliveries", consumer.deliveries(), 2 * BATCH);
+            });
+        }
+    }
+
+    /** Returns a consumer, not yet started, of a new group that has read the first batch. */
+    private static CountingConsumer caughtUp(Side side, Broker broker, String group) throws Exception {
+        broker.admin().createGroup(group);
+        for (Map.Entry<Integer, Long> queue : allAt(BATCH).entrySet()) {
+            broker.admin().commit(side.topic(), group, queue.getKey(), queue.getValue());
+        }
+        side.stage().tidemark().awaitOffsets(broker, side.topic(), group, allAt(BATCH));
+        return side.stage().own(new CountingConsumer(side.stage().nameServer(), side.topic(), group));
+    }
+
+    /** Starts the broker, and lets it load its offsets only when the consumer's first query waits for them. */
+    private static void startDuringLoad(Side side, Broker broker, CountingConsumer consumer) throws Exception {
+        side.stage().tidemark().cluster().pauseAll();
+        broker.launch();
+        side.stage().nameServer().awaitMaster(side.topic(), broker);
+        consumer.client.start();
+        broker.process().await(consumer + " rebalances", consumer::hasRebalanced);
+        side.stage().tidemark().cluster().resumeAll();
+        broker.awaitAttachedIfConfigured();
+    }
+
+    private static void awaitMessages(List<CountingConsumer> consumers, int messages) throws Exception {
+        Trial.holdsWithin(
+                DELIVERY_TIMEOUT, () -> consumers.stream().allMatch(consumer -> consumer.distinct() >= messages));
+    }
+
+    /** Returns the offsets of a group that has read so many of the topic's messages. */
+    private static Map<Integer, Long> allAt(long messages) {
+        return IntStream.range(0, Traffic.QUEUES)
+                .boxed()
+                .collect(Collectors.toMap(queueId -> queueId, queueId -> messages / Traffic.QUEUES));
+    }
+
+    private static void send(Side side, Broker broker, int firstId) throws IOException {
+        for (int id = firstId; id < firstId + BATCH; id++) {
+            byte[] body = Integer.toString(id).getBytes(US_ASCII);
+            broker.admin().send(side.topic(), id % Traffic.QUEUES, Map.of(), body);
+        }
+    }
+}
