@@ -192,7 +192,7 @@ public final class Installation {
         PullOffsets pulls = new PullOffsets(controller);
         RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats, pulls);
         SentResets sent = new SentResets(table::rows, !settings.observes, System::nanoTime);
-        ResetHooks sentResets = new ResetHooks(replicator, sent, resets, pulls, broker.log()::isStatic);
+        ResetHooks sentResets = new ResetHooks(controller, replicator, broker.log(), sent, resets, table, pulls);
         table.onReset((row, before, after, change) -> sentResets.send(
                 row, before, after, resets.usesServerSide() ? Delivery.WITH_NEXT_PULL : Delivery.SENT, change));
         LagTracker lag = new LagTracker(

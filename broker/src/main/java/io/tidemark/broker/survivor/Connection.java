@@ -24,7 +24,7 @@ public abstract class Connection {
     protected abstract boolean isOpen();
 
     /** Returns the id under which a heartbeat has registered this connection for a group, or null. */
-    protected abstract @Nullable String clientId(String group);
+    public abstract @Nullable String clientId(String group);
 
     /** Whether both are this connection, or look like the two connections of one client. */
     public final boolean isPairedWith(Connection other) {

@@ -79,7 +79,7 @@ final class SurvivorModel {
                 }
 
                 @Override
-                protected String clientId(String group) {
+                public String clientId(String group) {
                     return "client@1";
                 }
             });

@@ -57,7 +57,7 @@ abstract class SurvivorsFixture {
         }
 
         @Override
-        protected @Nullable String clientId(String group) {
+        public @Nullable String clientId(String group) {
             return id;
         }
 

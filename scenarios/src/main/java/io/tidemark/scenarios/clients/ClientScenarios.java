@@ -28,7 +28,8 @@ public final class ClientScenarios {
                 new QuickUndo(Distribution.V5_3, true),
                 new QuickUndo(Distribution.V5_5_1, false),
                 new QuickUndo(Distribution.V4_9, false),
-                new ResetAtStart(Distribution.V5_5_1),
-                new ResetAtStart(Distribution.V4_9));
+                new ResetAtStart(Distribution.V5_3, true),
+                new ResetAtStart(Distribution.V5_5_1, false),
+                new ResetAtStart(Distribution.V4_9, false));
     }
 }

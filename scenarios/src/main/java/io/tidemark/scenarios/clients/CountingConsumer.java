@@ -6,23 +6,26 @@ import io.tidemark.scenarios.traffic.Traffic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 
-/** A push consumer that counts its deliveries, and whose first rebalance can be watched and delayed. Thread-safe. */
+/** A push consumer that counts its deliveries, and whose first rebalance and messages can be delayed. Thread-safe. */
 final class CountingConsumer implements AutoCloseable {
     final DefaultMQPushConsumer client;
 
     private final String topic;
     private final Queue<Long> received = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    private volatile Predicate<MessageExt> isBlocking = message -> false;
     private volatile Duration rebalanceDelay = Duration.ZERO;
     private volatile boolean hasRebalanced;
 
@@ -40,7 +43,7 @@ final class CountingConsumer implements AutoCloseable {
             public List<MessageQueue> allocate(String name, String id, List<MessageQueue> queues, List<String> ids) {
                 if (!hasRebalanced && queues.stream().anyMatch(queue -> topic.equals(queue.getTopic()))) {
                     hasRebalanced = true;
-                    new CompletableFuture<Boolean>()
+                    closed.copy()
                             .completeOnTimeout(true, rebalanceDelay.toMillis(), TimeUnit.MILLISECONDS)
                             .join();
                 }
@@ -49,6 +52,9 @@ final class CountingConsumer implements AutoCloseable {
         });
         client.subscribe(topic, "*");
         client.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
+            if (messages.stream().anyMatch(isBlocking)) {
+                closed.join();
+            }
             messages.forEach(message -> received.add(Traffic.idOf(message)));
             return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
         });
@@ -58,27 +64,32 @@ final class CountingConsumer implements AutoCloseable {
         rebalanceDelay = delay;
     }
 
+    /** Makes the consumer block on some messages until it is closed. */
+    void blockOn(Predicate<MessageExt> messages) {
+        isBlocking = messages;
+    }
+
     /** Whether the first rebalance of the topic has begun. */
     boolean hasRebalanced() {
         return hasRebalanced;
     }
 
-    /** Returns the number of the topic's queues whose offsets the consumer has. */
+    /** Returns the ids of the topic's queues whose offsets the consumer has. */
     @SuppressWarnings("deprecation") // the client has no other way to its offsets
-    int queues() {
-        return client.getOffsetStore().cloneOffsetTable(topic).size();
+    List<Integer> queues() {
+        return client.getOffsetStore().cloneOffsetTable(topic).keySet().stream()
+                .map(MessageQueue::getQueueId)
+                .toList();
     }
 
-    int deliveries() {
-        return received.size();
-    }
-
-    int distinct() {
-        return Set.copyOf(received).size();
+    /** Returns the id of each message that the consumer has finished. */
+    List<Long> received() {
+        return List.copyOf(received);
     }
 
     @Override
     public void close() {
+        closed.complete(true);
         client.shutdown();
     }
 

@@ -14,16 +14,20 @@ import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Without {@code useServerSideResetOffset}, groups are reset while their broker is down. Consumers that outlive the broker must be sent
- * the reset. Those that start later must not: a Java client that gets it during a rebalance consumes every message twice from then on.
+ * Groups are reset while their broker is down. Consumers that outlive the broker must follow the reset. Those that start later must not
+ * be sent it: a Java client that gets a client-side reset during a rebalance consumes every message twice from then on.
  */
-record ResetAtStart(Distribution release) implements Scenario {
+record ResetAtStart(Distribution release, boolean isServerSide) implements Scenario {
     private static final int BATCH = 10 * Traffic.QUEUES;
 
     /** Longer than the pause of a client that was sent a reset. */
@@ -34,12 +38,13 @@ record ResetAtStart(Distribution release) implements Scenario {
 
     @Override
     public String name() {
-        return "reset-at-start-" + release.version();
+        return "reset-at-start-" + (isServerSide ? "server-side" : release.version());
     }
 
     @Override
     public String description() {
-        return "a starting broker loads client-side resets, while some consumers run and others start";
+        return "a starting broker loads " + (isServerSide ? "server" : "client")
+                + "-side resets, while some consumers run and others start";
     }
 
     @Override
@@ -48,7 +53,7 @@ record ResetAtStart(Distribution release) implements Scenario {
         stage.allow("rewound");
         Side side = stage.side(BrokerKind.PLUGIN);
         Broker broker = side.broker("broker", release, JavaRuntime.current());
-        broker.set("useServerSideResetOffset", false);
+        broker.set("useServerSideResetOffset", isServerSide);
         broker.set("tidemarkAttachTimeoutMillis", 60_000);
         broker.start();
         broker.admin().createTopic(side.topic(), Traffic.QUEUES);
@@ -59,37 +64,49 @@ record ResetAtStart(Distribution release) implements Scenario {
         CountingConsumer committing = caughtUp(side, broker, "only-commits-on-second-port");
         CountingConsumer waiting = caughtUp(side, broker, "starts-during-load");
         CountingConsumer slow = caughtUp(side, broker, "rebalances-slowly");
-        List<CountingConsumer> all = List.of(pulling, committing, waiting, slow);
+        ReconnectingPair pair = new ReconnectingPair(
+                caughtUp(side, broker, "reconnects-in-turn"), caughtUp(side, broker, "reconnects-in-turn"));
+        Map<String, List<CountingConsumer>> groups = Stream.of(
+                        pulling, committing, waiting, slow, pair.early(), pair.late())
+                .collect(Collectors.groupingBy(CountingConsumer::toString, TreeMap::new, Collectors.toList()));
 
         pulling.client.setPersistConsumerOffsetInterval(600_000);
         committing.client.setVipChannelEnabled(true);
         for (CountingConsumer survivor : List.of(pulling, committing)) {
             survivor.client.start();
-            broker.process().await(survivor + " has its queues", () -> survivor.queues() == Traffic.QUEUES);
+            broker.process()
+                    .await(survivor + " has its queues", () -> survivor.queues().size() == Traffic.QUEUES);
         }
         committing.client.suspend();
+        pair.start(broker);
         broker.stop();
-        for (CountingConsumer consumer : all) {
-            stage.tidemark().reset(broker, side.topic(), consumer.toString(), allAt(0));
+        for (String group : groups.keySet()) {
+            stage.tidemark().reset(broker, side.topic(), group, allAt(0));
         }
 
         startDuringLoad(side, broker, waiting);
         slow.delayRebalance(SLOW_REBALANCE);
         slow.client.start();
-        awaitMessages(all, BATCH);
+        if (isServerSide) {
+            // Only a pull delivers such a reset.
+            committing.client.resume();
+        }
+        pair.reconnect(broker, side.topic());
+        awaitMessages(groups.values(), BATCH);
         Thread.sleep(SETTLE_TIME.toMillis());
         send(side, broker, BATCH);
-        awaitMessages(all, 2 * BATCH);
-        for (CountingConsumer consumer : all) {
-            stage.report().check(consumer + " receives each message once, and Tidemark has its offsets", () -> {
-                stage.tidemark().awaitOffsets(broker, side.topic(), consumer.toString(), allAt(2 * BATCH));
-                Report.requireEqual("different messages", consumer.distinct(), 2 * BATCH);
-                Report.requireEqual("deliveries", consumer.deliveries(), 2 * BATCH);
+        awaitMessages(groups.values(), 2 * BATCH);
+        for (Map.Entry<String, List<CountingConsumer>> group : groups.entrySet()) {
+            stage.report().check(group.getKey() + " receives each message once, and Tidemark has its offsets", () -> {
+                stage.tidemark().awaitOffsets(broker, side.topic(), group.getKey(), allAt(2 * BATCH));
+                List<Long> received = received(group.getValue());
+                Report.requireEqual("different messages", Set.copyOf(received).size(), 2 * BATCH);
+                Report.requireEqual("deliveries", received.size(), 2 * BATCH);
             });
         }
     }
 
-    /** Returns a consumer, not yet started, of a new group that has read the first batch. */
+    /** Returns a consumer, not yet started, of a group that has read the first batch. */
     private static CountingConsumer caughtUp(Side side, Broker broker, String group) throws Exception {
         broker.admin().createGroup(group);
         for (Map.Entry<Integer, Long> queue : allAt(BATCH).entrySet()) {
@@ -110,9 +127,15 @@ record ResetAtStart(Distribution release) implements Scenario {
         broker.awaitAttachedIfConfigured();
     }
 
-    private static void awaitMessages(List<CountingConsumer> consumers, int messages) throws Exception {
+    private static void awaitMessages(Collection<List<CountingConsumer>> groups, int messages) throws Exception {
         Trial.holdsWithin(
-                DELIVERY_TIMEOUT, () -> consumers.stream().allMatch(consumer -> consumer.distinct() >= messages));
+                DELIVERY_TIMEOUT,
+                () -> groups.stream()
+                        .allMatch(group -> Set.copyOf(received(group)).size() >= messages));
+    }
+
+    private static List<Long> received(List<CountingConsumer> group) {
+        return group.stream().flatMap(consumer -> consumer.received().stream()).toList();
     }
 
     /** Returns the offsets of a group that has read so many of the topic's messages. */

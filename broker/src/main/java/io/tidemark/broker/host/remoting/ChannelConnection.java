@@ -49,7 +49,7 @@ public final class ChannelConnection extends Connection {
     }
 
     @Override
-    protected @Nullable String clientId(String group) {
+    public @Nullable String clientId(String group) {
         ClientChannelInfo client = Exchange.consumers(controller, group).get(channel);
         return client == null ? null : client.getClientId();
     }

@@ -5,7 +5,7 @@ import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.Nullable;
 
-/** Builds responses to offset queries (request 14). The header class is in a different package in each major version. */
+/** Builds responses to offset queries (request 14) and to redirected pulls. The header classes are in a different package in each major version. */
 final class OffsetResponses {
     /** What the offset stores of RocketMQ's clients use for "unknown, ask again", as opposed to -1, "never committed". */
     private static final long UNKNOWN_OFFSET = -2;
@@ -19,6 +19,16 @@ final class OffsetResponses {
     static RemotingCommand offset(long offset, @Nullable String remark) {
         RemotingCommand response = RemotingCommand.createResponseCommand(Exchange.SUCCESS, remark);
         response.addExtField("offset", Long.toString(offset));
+        return response;
+    }
+
+    /** Returns a response without messages that sends a consumer to an offset, in a queue with these bounds. */
+    static RemotingCommand redirect(int code, String remark, long offset, long start, long end) {
+        RemotingCommand response = RemotingCommand.createResponseCommand(code, remark);
+        response.addExtField("nextBeginOffset", Long.toString(offset));
+        response.addExtField("minOffset", Long.toString(start));
+        response.addExtField("maxOffset", Long.toString(end));
+        response.addExtField("suggestWhichBrokerId", "0");
         return response;
     }
 

@@ -106,7 +106,7 @@ public final class RequestHooks {
         }
         Exchange.Handler serve = same -> {
             resets.beforeQuery(offsets, row, exchange.queueId());
-            sentResets.queried(row, exchange.queueId());
+            sentResets.queried(exchange, row, exchange.queueId());
             Long offset = replicator.offsetToServe(row, exchange.queueId());
             return offset == null ? exchange.process() : OffsetResponses.offset(offset, null);
         };

@@ -1,54 +1,66 @@
 package io.tidemark.broker.host.requests;
 
+import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.offsets.PullOffsets;
+import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.lag.SentResets;
 import io.tidemark.broker.lag.SentResets.Commit;
 import io.tidemark.broker.lag.SentResets.Delivery;
+import io.tidemark.broker.survivor.Connection;
 import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.AdminCommand;
 import java.util.Collections;
 import java.util.Map;
-import java.util.function.Predicate;
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 
-/** Shows resets, pulls and commits to {@link SentResets}, and carries out its decisions. Thread-safe. */
+/** Shows resets, pulls and commits to {@link SentResets} and {@link ConsumerResets}, and carries out their decisions. Thread-safe. */
 public final class ResetHooks {
 
+    private final BrokerController controller;
     private final Replicator replicator;
+    private final RocketMqLog log;
     private final SentResets resets;
     private final ConsumerResets consumers;
+    private final BrokerOffsets offsets;
     final PullOffsets pulls;
-    private final Predicate<String> isStaticTopic;
 
     public ResetHooks(
+            BrokerController controller,
             Replicator replicator,
+            RocketMqLog log,
             SentResets resets,
             ConsumerResets consumers,
-            PullOffsets pulls,
-            Predicate<String> isStaticTopic) {
+            BrokerOffsets offsets,
+            PullOffsets pulls) {
+        this.controller = controller;
         this.replicator = replicator;
+        this.log = log;
         this.resets = resets;
         this.consumers = consumers;
+        this.offsets = offsets;
         this.pulls = pulls;
-        this.isStaticTopic = isStaticTopic;
     }
 
     /** Whether pulls need not be reported at the moment. */
     boolean isIdle() {
-        return resets.isEmpty() && !pulls.needsRequests;
+        return resets.isEmpty() && consumers.loaded.isEmpty() && !pulls.needsRequests;
     }
 
     /** Makes a reset and follows it. Consumers of a static topic never name the table's offsets, so its resets cannot be followed. */
     public void send(
             String row, Map<Integer, Long> before, Map<Integer, Long> after, Delivery delivery, Runnable change) {
-        if (RowNames.isReplicated(row) && !isStaticTopic.test(RowNames.topic(row))) {
+        if (RowNames.isReplicated(row) && !log.isStatic(RowNames.topic(row))) {
             resets.add(row, before, after, delivery, change);
         } else {
             change.run();
@@ -62,6 +74,10 @@ public final class ResetHooks {
         }
         String row = RowNames.of(position.topic, position.group);
         int queueId = position.queueId;
+        RemotingCommand restart = consumers.loaded.isEmpty() ? null : restartIfMissed(exchange, row, position, offset);
+        if (restart != null) {
+            return restart;
+        }
         consumers.requested(row, queueId, exchange.connection.channel());
         resets.pulled(row, queueId, offset, Math.max(0, exchange.number("maxMsgNums")));
         if ((flags & PullHook.FLAG_COMMIT) != 0 && !admits(exchange, row, queueId, true)) {
@@ -74,7 +90,42 @@ public final class ResetHooks {
         return response;
     }
 
-    void queried(String row, int queueId) {
+    /** Returns the response that sends a registered consumer to the group's offset if it has missed a reset, or null. */
+    private @Nullable RemotingCommand restartIfMissed(Exchange exchange, String row, Position position, long offset) {
+        int queueId = position.queueId;
+        long resume = Rows.offset(offsets.rows(), row, queueId);
+        if (offset == resume) {
+            consumers.loaded.pickedUp(row, queueId, connection(exchange));
+        }
+        if (!hasMissed(exchange, row, queueId)
+                || resume < 0
+                || connection(exchange).clientId(position.group) == null) {
+            return null;
+        }
+        replicator
+                .logger()
+                .info("a consumer has missed the reset of " + row + " queueId=" + queueId
+                        + " while it was disconnected, and moves from offset=" + offset + " to offset=" + resume);
+        return OffsetResponses.redirect(
+                ResponseCode.PULL_OFFSET_MOVED,
+                "the group was reset",
+                resume,
+                log.start(position.topic, queueId),
+                log.queueEnd(position.topic, queueId));
+    }
+
+    private boolean hasMissed(Exchange exchange, String row, int queueId) {
+        return !consumers.loaded.isEmpty()
+                && !log.isStatic(RowNames.topic(row))
+                && consumers.loaded.hasMissed(row, queueId, connection(exchange));
+    }
+
+    private Connection connection(Exchange exchange) {
+        return ChannelConnection.of(controller, exchange.connection.channel());
+    }
+
+    void queried(Exchange exchange, String row, int queueId) {
+        consumers.loaded.pickedUp(row, queueId, connection(exchange));
         resets.queried(row, queueId);
     }
 
@@ -89,6 +140,9 @@ public final class ResetHooks {
 
     /** Returns whether to store a consumer's commit. Records a reset that the commit shows to be lost. */
     private boolean admits(Exchange exchange, String row, int queueId, boolean droppable) {
+        if (droppable && hasMissed(exchange, row, queueId)) {
+            return false;
+        }
         if (resets.isEmpty()) {
             return true;
         }

@@ -116,12 +116,12 @@ public final class SurvivorHooks {
                 : correction.action == Correction.Action.RESTART
                         ? ResponseCode.PULL_OFFSET_MOVED
                         : ResponseCode.PULL_RETRY_IMMEDIATELY;
-        RemotingCommand response =
-                RemotingCommand.createResponseCommand(code, "the offset counts messages that this master never got");
-        response.addExtField("nextBeginOffset", Long.toString(correction.offset));
-        response.addExtField("minOffset", Long.toString(host.queueStart(position)));
-        response.addExtField("maxOffset", Long.toString(host.queueEnd(position)));
-        response.addExtField("suggestWhichBrokerId", "0");
+        RemotingCommand response = OffsetResponses.redirect(
+                code,
+                "the offset counts messages that this master never got",
+                correction.offset,
+                host.queueStart(position),
+                host.queueEnd(position));
         if (waits) {
             exchange.connection
                     .executor()

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Moves running consumers in the way that {@code useServerSideResetOffset} selects, which {@code mqadmin updateBrokerConfig} can change. Thread-safe. */
 public final class ConsumerResets {
+    public final LoadedResets loaded = new LoadedResets(System::nanoTime);
+
     private final BrokerController controller;
     private final ConsumerOffsetManager manager;
     private final ClientSideResets clientSide;
@@ -44,6 +46,7 @@ public final class ConsumerResets {
     }
 
     public void announce(String row, Map<Integer, Long> offsets) {
+        offsets.keySet().forEach(queueId -> loaded.remove(row, queueId));
         listener.accept(row, offsets);
     }
 
@@ -55,6 +58,9 @@ public final class ConsumerResets {
     public void redirect(String row, Map<Integer, Long> offsets, boolean isLoad) {
         announce(row, offsets);
         offsets.keySet().forEach(queueId -> cancel(row, queueId));
+        if (isLoad) {
+            offsets.keySet().forEach(queueId -> loaded.add(row, queueId));
+        }
         if (usesServerSide()) {
             assign(row, offsets);
         } else {
@@ -73,6 +79,7 @@ public final class ConsumerResets {
 
     public void cancel(String row, int queueId) {
         assigned.remove(key(row, queueId));
+        loaded.remove(row, queueId);
         // This also erases the reset in the broker.
         clientSide.cancel(row, queueId);
     }
