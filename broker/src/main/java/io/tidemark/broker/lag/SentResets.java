@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * dropped, and the table keeps the new offset.
  */
 public final class SentResets {
-    /** Most clients continue within 30 s. This is longer than Tidemark holds a client-side reset. */
+    /** Most clients continue within 30 s. This is longer than Tidemark holds a client-side reset that is sent at once. */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(45);
 
     /** The C++ client follows a client-side reset after 2 minutes. */
@@ -158,7 +158,7 @@ public final class SentResets {
      * Decides on a consumer's commit.
      *
      * @param droppable false if the consumer waits for the commit's response
-     * @param slow whether the consumer is the C++ client
+     * @param slow whether the consumer is the C++ client, or was told late
      */
     public Commit commit(String row, int queueId, long offset, boolean droppable, boolean slow) {
         if (!rows.containsKey(row)) {

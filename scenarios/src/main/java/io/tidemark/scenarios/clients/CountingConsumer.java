@@ -20,6 +20,9 @@ import org.apache.rocketmq.common.message.MessageQueue;
 
 /** A push consumer that counts its deliveries, and whose first rebalance and messages can be delayed. Thread-safe. */
 final class CountingConsumer implements AutoCloseable {
+    /** An interval that outlasts any scenario. */
+    static final int NEVER_MILLIS = 600_000;
+
     final DefaultMQPushConsumer client;
 
     private final String topic;
@@ -62,6 +65,17 @@ final class CountingConsumer implements AutoCloseable {
 
     void delayRebalance(Duration delay) {
         rebalanceDelay = delay;
+    }
+
+    /** Makes the consumer register with a restarted broker only in {@link #sendHeartbeat}. Must precede the start. */
+    void withholdHeartbeats() {
+        client.setHeartbeatBrokerInterval(NEVER_MILLIS);
+        client.setEnableHeartbeatChannelEventListener(false);
+    }
+
+    @SuppressWarnings("deprecation") // the client has no other way to send a heartbeat
+    void sendHeartbeat() {
+        client.getDefaultMQPushConsumerImpl().getmQClientFactory().sendHeartbeatToAllBrokerWithLock();
     }
 
     /** Makes the consumer block on some messages until it is closed. */

@@ -14,13 +14,10 @@ record ReconnectingPair(CountingConsumer early, CountingConsumer late) {
     /** The offset up to which the early consumer replays the late one's queues. */
     private static final long REPLAYED = 3;
 
-    private static final int NEVER_MILLIS = 600_000;
-
     /** Starts both consumers, and keeps the late one from reconnecting by itself. */
     void start(Broker broker) throws MQClientException {
-        late.client.setHeartbeatBrokerInterval(NEVER_MILLIS);
-        late.client.setPersistConsumerOffsetInterval(NEVER_MILLIS);
-        late.client.setEnableHeartbeatChannelEventListener(false);
+        late.withholdHeartbeats();
+        late.client.setPersistConsumerOffsetInterval(CountingConsumer.NEVER_MILLIS);
         late.client.start();
         early.client.start();
         broker.process()
@@ -34,13 +31,12 @@ record ReconnectingPair(CountingConsumer early, CountingConsumer late) {
     }
 
     /** Waits for the early consumer's part of the replay, and lets the late one return. */
-    @SuppressWarnings("deprecation") // the client has no other way to send a heartbeat
     void reconnect(Broker broker, String topic) {
         broker.process().await("a consumer of " + early + " has taken over all queues", () -> {
             Map<Integer, Long> offsets = broker.admin().offsets(topic, early.toString());
             return late.queues().stream().allMatch(queueId -> offsets.getOrDefault(queueId, -1L) == REPLAYED);
         });
-        late.client.getDefaultMQPushConsumerImpl().getmQClientFactory().sendHeartbeatToAllBrokerWithLock();
+        late.sendHeartbeat();
         late.client.resume();
     }
 }

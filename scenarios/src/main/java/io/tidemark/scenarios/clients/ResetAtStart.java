@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +36,10 @@ record ResetAtStart(Distribution release, boolean isServerSide) implements Scena
     private static final Duration SETTLE_TIME = Duration.ofSeconds(13);
 
     private static final Duration SLOW_REBALANCE = Duration.ofSeconds(8);
+
+    /** A reset that is sent this long after the load keeps its consumer paused beyond the 45 s after which a reset can count as lost. */
+    private static final Duration LATE_HEARTBEAT = Duration.ofSeconds(36);
+
     private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(60);
 
     @Override
@@ -64,15 +70,18 @@ record ResetAtStart(Distribution release, boolean isServerSide) implements Scena
         CountingConsumer committing = caughtUp(side, broker, "only-commits-on-second-port");
         CountingConsumer waiting = caughtUp(side, broker, "starts-during-load");
         CountingConsumer slow = caughtUp(side, broker, "rebalances-slowly");
+        CountingConsumer late = caughtUp(side, broker, "registers-late");
         ReconnectingPair pair = new ReconnectingPair(
                 caughtUp(side, broker, "reconnects-in-turn"), caughtUp(side, broker, "reconnects-in-turn"));
         Map<String, List<CountingConsumer>> groups = Stream.of(
-                        pulling, committing, waiting, slow, pair.early(), pair.late())
+                        pulling, committing, waiting, slow, late, pair.early(), pair.late())
                 .collect(Collectors.groupingBy(CountingConsumer::toString, TreeMap::new, Collectors.toList()));
 
-        pulling.client.setPersistConsumerOffsetInterval(600_000);
+        pulling.client.setPersistConsumerOffsetInterval(CountingConsumer.NEVER_MILLIS);
         committing.client.setVipChannelEnabled(true);
-        for (CountingConsumer survivor : List.of(pulling, committing)) {
+        late.withholdHeartbeats();
+        late.client.setPersistConsumerOffsetInterval(200);
+        for (CountingConsumer survivor : List.of(pulling, committing, late)) {
             survivor.client.start();
             broker.process()
                     .await(survivor + " has its queues", () -> survivor.queues().size() == Traffic.QUEUES);
@@ -85,6 +94,9 @@ record ResetAtStart(Distribution release, boolean isServerSide) implements Scena
         }
 
         startDuringLoad(side, broker, waiting);
+        CompletableFuture<Void> heartbeat = CompletableFuture.runAsync(
+                late::sendHeartbeat,
+                CompletableFuture.delayedExecutor(LATE_HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS));
         slow.delayRebalance(SLOW_REBALANCE);
         slow.client.start();
         if (isServerSide) {
@@ -92,6 +104,7 @@ record ResetAtStart(Distribution release, boolean isServerSide) implements Scena
             committing.client.resume();
         }
         pair.reconnect(broker, side.topic());
+        heartbeat.get();
         awaitMessages(groups.values(), BATCH);
         Thread.sleep(SETTLE_TIME.toMillis());
         send(side, broker, BATCH);
@@ -104,6 +117,10 @@ record ResetAtStart(Distribution release, boolean isServerSide) implements Scena
                 Report.requireEqual("deliveries", received.size(), 2 * BATCH);
             });
         }
+        stage.report()
+                .require(
+                        "the broker reports no lost reset",
+                        broker.log().stream().noneMatch(line -> line.contains("reset it again")));
     }
 
     /** Returns a consumer, not yet started, of a group that has read the first batch. */

@@ -44,7 +44,7 @@ public final class ChannelConnection extends Connection {
     }
 
     @Override
-    public boolean isOpen() {
+    protected boolean isOpen() {
         return channel.isActive();
     }
 

@@ -147,9 +147,8 @@ public final class ResetHooks {
             return true;
         }
         long offset = exchange.number("commitOffset");
-        Commit decision = offset < 0
-                ? Commit.STORE
-                : resets.commit(row, queueId, offset, droppable, exchange.request.getLanguage() == LanguageCode.CPP);
+        boolean slow = exchange.request.getLanguage() == LanguageCode.CPP || consumers.awaitsQuery(row, queueId);
+        Commit decision = offset < 0 ? Commit.STORE : resets.commit(row, queueId, offset, droppable, slow);
         if (decision == Commit.LOSES_RESET) {
             recordLoss(exchange, row, queueId, offset);
         }

@@ -74,8 +74,8 @@ final class ClientSideResets {
         /** The ids of the consumers that need not be sent this reset any more. */
         final Set<String> notified = ConcurrentHashMap.newKeySet();
 
-        /** The connections that have pulled or committed the queue since the reset, and when each did so first. */
-        final Map<ChannelConnection, Long> holders = new ConcurrentHashMap<>();
+        /** The consumers that have pulled or committed the queue since the reset, and when each did so first. */
+        final Map<Channel, Long> holders = new ConcurrentHashMap<>();
 
         /** When to end the long polls of the consumers that were notified last; null if that is done. */
         volatile @Nullable Long wakeNanos;
@@ -86,18 +86,6 @@ final class ClientSideResets {
 
         boolean isExpired() {
             return clock.getAsLong() - deadlineNanos >= 0;
-        }
-
-        boolean isHeldBy(Channel consumer) {
-            return isHeldBy(consumer, 0);
-        }
-
-        boolean isHeldBy(Channel consumer, long forNanos) {
-            ChannelConnection connection = ChannelConnection.of(controller, consumer);
-            return holders.entrySet().stream()
-                    .anyMatch(holder -> holder.getKey().isOpen()
-                            && holder.getKey().isPairedWith(connection)
-                            && clock.getAsLong() - holder.getValue() >= forNanos);
         }
 
         void markSent() {
@@ -138,10 +126,19 @@ final class ClientSideResets {
         return reset;
     }
 
+    boolean awaitsQuery(String row, int queueId) {
+        Pending reset = pending.get(ConsumerResets.key(row, queueId));
+        return reset != null && !reset.isExpired();
+    }
+
+    /** Only a registered consumer counts. Another may give up its queues, and take them again in the rebalance that follows its heartbeat. */
     void requested(String row, int queueId, Channel channel) {
         Pending reset = pending.isEmpty() ? null : pending.get(ConsumerResets.key(row, queueId));
         if (reset != null) {
-            reset.holders.putIfAbsent(ChannelConnection.of(controller, channel), clock.getAsLong());
+            ChannelConnection sender = ChannelConnection.of(controller, channel);
+            consumers(row).keySet().stream()
+                    .filter(consumer -> sender.isPairedWith(ChannelConnection.of(controller, consumer)))
+                    .forEach(consumer -> reset.holders.putIfAbsent(consumer, clock.getAsLong()));
         }
     }
 
@@ -167,13 +164,14 @@ final class ClientSideResets {
 
     private void sendToHolders(String row, Pending reset) {
         consumers(row).forEach((channel, client) -> {
-            if (reset.notified.contains(client.getClientId()) || !reset.isHeldBy(channel)) {
+            Long sinceNanos = reset.holders.get(channel);
+            if (sinceNanos == null || reset.notified.contains(client.getClientId())) {
                 return;
             }
             if (reset.isExpired()
-                    || reset.isHeldBy(channel, GATHER_NANOS)
+                    || clock.getAsLong() - sinceNanos >= GATHER_NANOS
                     || resets(row).values().stream().noneMatch(each -> each.holders.isEmpty())) {
-                send(row, channel, client, each -> each.isHeldBy(channel));
+                send(row, channel, client, each -> each.holders.containsKey(channel));
             }
         });
     }

@@ -88,6 +88,11 @@ public final class ConsumerResets {
         clientSide.beforeQuery(table, row, queueId);
     }
 
+    /** Whether a client-side reset still waits for a consumer's query, as one does that was sent late. */
+    public boolean awaitsQuery(String row, int queueId) {
+        return clientSide.awaitsQuery(row, queueId);
+    }
+
     /** Records that a connection has pulled or committed a queue. */
     public void requested(String row, int queueId, Channel channel) {
         clientSide.requested(row, queueId, channel);

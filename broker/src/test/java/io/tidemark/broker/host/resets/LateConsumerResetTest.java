@@ -49,7 +49,10 @@ class LateConsumerResetTest implements PluginLog {
     }
 
     private EmbeddedChannel connect(String clientId) {
-        EmbeddedChannel channel = new EmbeddedChannel();
+        return register(new EmbeddedChannel(), clientId);
+    }
+
+    private EmbeddedChannel register(EmbeddedChannel channel, String clientId) {
         controller
                 .getConsumerManager()
                 .registerConsumer(
@@ -114,6 +117,20 @@ class LateConsumerResetTest implements PluginLog {
 
         assertThat(isPendingAt(10)).isTrue();
         assertThat(requests(waiting)).isEmpty();
+    }
+
+    /** A consumer that is missing from the group's list gives up its queues, and takes them again as soon as it is registered. */
+    @Test
+    void requestsFromBeforeAConsumersRegistrationDoNotCount() {
+        EmbeddedChannel returning = new EmbeddedChannel();
+        load();
+        resets.requested(ROW, 0, returning);
+        resets.requested(ROW, 1, returning);
+
+        register(returning, "returning");
+
+        assertThat(isPendingAt(10)).isTrue();
+        assertThat(requests(returning)).isEmpty();
     }
 
     @Test
