@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Raft does not detect this case. Heartbeats and reads need no disk, and the followers are a majority. So a leader
  * with a stalled disk keeps committing until JRaft's write queue is full. It then accepts no commits, but no follower
  * starts an election.
+ *
+ * <p>The transfer comes after three election timeouts. The process does not exit: a thread that is blocked on a disk cannot be
+ * killed, and a disk that recovers needs no restart.
  */
 public final class LogStallWatch implements AutoCloseable {
 
