@@ -49,6 +49,12 @@ final class NoticeRules {
             case "dropped-changes" ->
                 !world.oracle.resets.isEmpty()
                         && (unrelated || forked || handicap != null || broker.store.deletesTopicFrom(0));
+            case "overruled" ->
+                Position.ALL.stream()
+                        .anyMatch(position -> world.oracle
+                                .movesAfter(position, 0)
+                                .anyMatch(move -> move.kind() == Move.Kind.RESET
+                                        && world.oracle.resets.isAnyMissedBy(position, move)));
             case "rewound" -> unrelated || world.oracle.hasSeenRewind();
             case "late-load" -> unrelated || duty.delay != null || broker.contactMillis > duty.beganMillis;
             // The error itself is the violation.

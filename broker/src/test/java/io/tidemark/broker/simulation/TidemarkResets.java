@@ -166,6 +166,11 @@ final class TidemarkResets {
                 .anyMatch(reset -> !reset.released && !move.resets().contains(reset.move.id()));
     }
 
+    /** Whether a move was made in a table that lacked one of the resets. */
+    boolean isAnyMissedBy(Position position, Move move) {
+        return of(position).stream().anyMatch(reset -> !move.resets().contains(reset.move.id()));
+    }
+
     /** Whether a delete that no consumer has met yet comes after a move. */
     boolean deletes(Position position, Move move) {
         return of(position).stream()

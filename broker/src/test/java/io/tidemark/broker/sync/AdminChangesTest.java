@@ -159,6 +159,34 @@ class AdminChangesTest extends TermFixture {
     }
 
     @Test
+    void aResetThatWaitedInTidemarkRaisesANoticeWhenItOverrulesALaterOne() {
+        Running master = attachedMaster();
+        tidemark.down = true;
+        tidemark.reset(ROW, 0, 50);
+        reset(master, 0);
+        master.run(1);
+        tidemark.down = false;
+        master.receiveChanges();
+        master.run(2);
+
+        assertThat(master.broker.offset(ROW, 0)).isEqualTo(50);
+        assertThat(tidemark.notices).containsExactly("overruled");
+    }
+
+    @Test
+    void aResetInTidemarkAfterAWrittenChangeRaisesNoNotice() {
+        Running master = attachedMaster();
+        reset(master, 0);
+        master.run(1);
+        tidemark.reset(ROW, 0, 50);
+        master.receiveChanges();
+        master.run(2);
+
+        assertThat(master.broker.offset(ROW, 0)).isEqualTo(50);
+        assertThat(tidemark.notices).isEmpty();
+    }
+
+    @Test
     void theOldOffsetThatAPullCommitsAfterASkipIsNoRewind() {
         Running master = attachedMaster();
         skipOnServerSide(master);

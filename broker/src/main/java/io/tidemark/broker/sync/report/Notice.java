@@ -34,6 +34,8 @@ public enum Notice {
     DROPPED_CHANGES(
             "the broker did not apply changes made in Tidemark, because they were meant for another store or a deleted topic, may be older than"
                     + " its own offsets, or it has tidemarkMode=observe. Repeat them if they are still wanted"),
+    OVERRULED(
+            "a change that waited in Tidemark has replaced one that an admin tool made at the broker meanwhile. Repeat the tool's change if it is still wanted"),
     FOREIGN_OFFSETS(
             "the broker does not use Tidemark, because tidemarkMode=observe would overwrite positions that come from an"
                     + " import or the consumer plug-in. Set tidemarkMode=full, which keeps the positions that the broker lacks, or"

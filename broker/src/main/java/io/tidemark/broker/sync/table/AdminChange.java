@@ -49,11 +49,11 @@ public final class AdminChange {
         return fits;
     }
 
-    /** Drops the positions that a later change of the row has overruled. */
-    void overrule(Row later) {
+    /** Drops the positions that a later change of the row has overruled, and returns whether there were any. */
+    boolean overrule(Row later) {
         Set<Integer> queueIds = Rows.positions(later).keySet();
         Predicate<Integer> overruled = queueId -> replaces || later.replace() || queueIds.contains(queueId);
-        before.keySet().removeIf(overruled);
-        after.keySet().removeIf(overruled);
+        boolean hadAny = before.keySet().removeIf(overruled);
+        return after.keySet().removeIf(overruled) || hadAny;
     }
 }

@@ -11,6 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -171,21 +173,26 @@ public final class AdminChanges {
         next = null;
     }
 
-    /** Drops what a reset, clone or delete made in Tidemark has overruled. Only for the thread {@code tidemark-sync}. */
-    public synchronized void overrule(Map<String, Row> later) {
+    /**
+     * Drops what a reset, clone or delete made in Tidemark has overruled, and returns the names of those rows. Only for the thread
+     * {@code tidemark-sync}.
+     */
+    public synchronized SortedSet<String> overrule(Map<String, Row> later) {
+        SortedSet<String> rows = new TreeSet<>();
         queuedPositions = 0;
-        overrule(queued, later);
+        overrule(queued, later, rows);
         queued.forEach(change -> queuedPositions += weight(change));
         if (next != null) {
-            overrule(next.changes, later);
+            overrule(next.changes, later, rows);
         }
+        return rows;
     }
 
-    private static void overrule(Collection<AdminChange> changes, Map<String, Row> later) {
+    private static void overrule(Collection<AdminChange> changes, Map<String, Row> later, Set<String> overruled) {
         for (AdminChange change : changes) {
             Row row = later.get(change.row);
-            if (row != null) {
-                change.overrule(row);
+            if (row != null && change.overrule(row)) {
+                overruled.add(change.row);
             }
         }
         changes.removeIf(change -> change.positions() == 0);

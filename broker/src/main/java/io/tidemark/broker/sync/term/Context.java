@@ -35,9 +35,9 @@ public final class Context {
             PluginLog logger) {
         this.store = new OwnStore(broker, mode, environment, logger);
         this.control = new Control(mode, broker);
-        this.inbox = new Inbox(control, environment, logger);
         this.environment = environment;
         this.notices = new Notices(logger, environment::nanos);
+        this.inbox = new Inbox(control, environment, notices, logger);
         this.logger = logger;
         this.delivery = new HeldDelivery(broker, control.changesOffsets, logger);
         this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);

@@ -2,6 +2,8 @@ package io.tidemark.broker.sync.term;
 
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.Commits;
 import io.tidemark.broker.sync.table.ResetsInFlight;
@@ -10,9 +12,11 @@ import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.Row;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What the broker's request threads hand to the plug-in's thread. Thread-safe. */
@@ -26,9 +30,11 @@ public final class Inbox {
     public final Set<String> deletedTopics = ConcurrentHashMap.newKeySet();
 
     private final Control control;
+    private final Notices notices;
 
-    Inbox(Control control, Environment environment, PluginLog logger) {
+    Inbox(Control control, Environment environment, Notices notices, PluginLog logger) {
         this.control = control;
+        this.notices = notices;
         this.adminChanges = new AdminChanges(logger, environment::nanos);
         this.resetsInFlight = new ResetsInFlight(environment::nanos);
     }
@@ -46,8 +52,9 @@ public final class Inbox {
         changes.forEach(resetsInFlight::overrule);
         Map<String, Row> resets = new HashMap<>();
         changes.stream().filter(Rows::isReset).forEach(change -> resets.put(change.key(), change));
-        if (!resets.isEmpty()) {
-            adminChanges.overrule(resets);
+        SortedSet<String> rows = resets.isEmpty() ? Collections.emptySortedSet() : adminChanges.overrule(resets);
+        if (!rows.isEmpty()) {
+            notices.raise(Notice.OVERRULED, "rows=" + rows.size() + " first=" + rows.first());
         }
     }
 }
