@@ -2,7 +2,6 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.host.dledger.DledgerQueues;
 import io.tidemark.broker.host.dledger.FollowerCopies;
-import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.offsets.StockOffsetTable;
 import io.tidemark.broker.host.release.Mechanism;
 import io.tidemark.broker.host.release.Mechanisms;
@@ -15,14 +14,10 @@ import io.tidemark.broker.host.reports.RocketMqCoverage;
 import io.tidemark.broker.host.reports.RocketMqQueues;
 import io.tidemark.broker.host.requests.PullHook;
 import io.tidemark.broker.host.requests.RequestHooks;
-import io.tidemark.broker.host.requests.ResetHooks;
 import io.tidemark.broker.host.requests.RocketMqSurvivorHost;
 import io.tidemark.broker.host.requests.SurvivorHooks;
-import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.lag.Reporter;
-import io.tidemark.broker.lag.SentResets;
-import io.tidemark.broker.lag.SentResets.Delivery;
 import io.tidemark.broker.replica.KnownPeers;
 import io.tidemark.broker.replica.Neighbours;
 import io.tidemark.broker.replica.ReplicaReporter;
@@ -152,8 +147,7 @@ public final class Installation {
             throw new IllegalArgumentException(watch.problem());
         }
         String brokerName = BrokerName.inTidemark(controller.getBrokerConfig().getBrokerName());
-        ConsumerResets resets = new ConsumerResets(controller, logger);
-        StockOffsetTable table = new StockOffsetTable(controller, resets, mode);
+        StockOffsetTable table = new StockOffsetTable(controller, mode);
         RocketMqBroker broker =
                 new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis, hooks);
         if (dledger != null) {
@@ -189,17 +183,12 @@ public final class Installation {
                 new Neighbours(cluster::others, store.resolve("tidemark.retired"), logger::warn),
                 new TidemarkConnection(settings, brokerName, guard),
                 logger);
-        PullOffsets pulls = new PullOffsets(controller);
-        RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats, pulls);
-        SentResets sent = new SentResets(table::rows, !settings.observes, System::nanoTime);
-        ResetHooks sentResets = new ResetHooks(controller, replicator, broker.log(), sent, resets, table, pulls);
-        table.onReset((row, before, after, change) -> sentResets.send(
-                row, before, after, resets.usesServerSide() ? Delivery.WITH_NEXT_PULL : Delivery.SENT, change));
+        RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats, broker.consumers().pulls);
         LagTracker lag = new LagTracker(
                 table::rows,
                 table.changes(),
                 queues,
-                sent,
+                replicator.resets()::statuses,
                 replicator::record,
                 System::nanoTime,
                 System::currentTimeMillis);
@@ -212,14 +201,14 @@ public final class Installation {
                         table,
                         saved)
                 : null;
-        resets.onReset((row, offsets) -> {
-            lag.reset(row, offsets);
+        replicator.resets().onReset((row, offsets) -> {
+            lag.reset(row);
             if (survivors != null) {
                 survivors.reset(row, offsets);
             }
         });
-        new RequestHooks(controller, replicator, lag, heartbeats, table, resets, sentResets).install();
-        new PullHook(survivors, sentResets).install(controller, replicator);
+        new RequestHooks(controller, replicator, lag, heartbeats, table, broker.consumers(), survivors).install();
+        new PullHook(replicator, broker.consumers(), broker.log(), survivors).install(controller);
         RuntimeInfo.show(controller, hooks, () -> {
             Map<String, String> fields = replicator.statusFields();
             fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));
@@ -228,9 +217,6 @@ public final class Installation {
             }
             return fields;
         });
-        if (survivors != null) {
-            survivors.install();
-        }
         if (mode != Mode.OBSERVE) {
             FollowerCopies.install(controller, broker.log(), hooks);
         }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host;
 
+import io.tidemark.broker.host.resets.RocketMqConsumers;
 import io.tidemark.broker.host.catalog.RocketMqCatalog;
 import io.tidemark.broker.host.log.LogBeforeFiles;
 import io.tidemark.broker.host.log.RocketMqLog;
@@ -47,6 +48,7 @@ final class RocketMqBroker implements Broker {
     private final BrokerController controller;
     private final StockOffsetTable offsets;
     private final RocketMqLog log;
+    private final RocketMqConsumers consumers;
     private final StoreFiles files;
     private final DelayLevels delayLevels;
     private final List<OwnService> ownServices = new ArrayList<>();
@@ -86,6 +88,7 @@ final class RocketMqBroker implements Broker {
         this.controller = controller;
         this.offsets = offsets;
         this.log = new RocketMqLog(controller, version, flushIntervalMillis);
+        this.consumers = new RocketMqConsumers(controller, log);
         Object scheduler =
                 Symbol.SCHEDULE.exists() ? Symbol.SCHEDULE.get(controller) : Symbol.SCHEDULE_OF_STORE.get(log.store);
         // The verdict of a release before 4.9.4 needs the offsets to name them as an exception.
@@ -248,6 +251,11 @@ final class RocketMqBroker implements Broker {
     @Override
     public RocketMqLog log() {
         return log;
+    }
+
+    @Override
+    public RocketMqConsumers consumers() {
+        return consumers;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.broker.lag;
 
+import io.tidemark.broker.sync.reset.ResetStatus;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.QueueCause;
@@ -40,7 +41,7 @@ public final class LagTracker {
     private final BrokerOffsets.Changes changes;
     private final Queues queues;
     private final FilterEvents filterEvents;
-    private final SentResets resets;
+    private final Supplier<Map<String, Map<Integer, ResetStatus>>> resets;
     private final LongSupplier nanoClock;
     private final LongSupplier wallMillis;
     private final Map<String, TrackedRow> rows = new ConcurrentHashMap<>();
@@ -53,12 +54,15 @@ public final class LagTracker {
     /** By group, as of the current pass. */
     private final Map<String, Subscriptions> subscriptions = new HashMap<>();
 
-    /** @param table supplies the broker's live table */
+    /**
+     * @param table supplies the broker's live table
+     * @param resets supplies the states of the resets, by row name and queue id
+     */
     public LagTracker(
             Supplier<Map<String, ? extends Map<Integer, Long>>> table,
             BrokerOffsets.Changes changes,
             Queues queues,
-            SentResets resets,
+            Supplier<Map<String, Map<Integer, ResetStatus>>> resets,
             BiConsumer<String, String> history,
             LongSupplier nanoClock,
             LongSupplier wallMillis) {
@@ -110,11 +114,11 @@ public final class LagTracker {
         }
     }
 
-    /** Records that an operator has reset a row's queues to these offsets. Does not block. */
-    public void reset(String row, Map<Integer, Long> offsets) {
+    /** Records that an operator has reset some of a row's queues. Does not block. */
+    public void reset(String row) {
         TrackedRow tracked = rows.get(row);
         if (tracked != null) {
-            tracked.reset(offsets);
+            tracked.reset();
         }
     }
 
@@ -131,24 +135,25 @@ public final class LagTracker {
         Map<String, ? extends Map<Integer, Long>> live = table.get();
         subscriptions.clear();
         queues.subscribers().forEach((group, all) -> subscriptions.put(group, new Subscriptions(all)));
-        Map<String, Set<Integer>> lostResets = resets.lost();
+        Map<String, Map<Integer, ResetStatus>> resetRows = resets.get();
         List<TrackedRow> lagging = new ArrayList<>();
-        List<TrackedRow> onlyLosses = new ArrayList<>();
+        List<TrackedRow> withoutLag = new ArrayList<>();
         boolean hasProxy = queues.hasProxy();
         groups.values().forEach(TrackedGroup::startPass);
         BiConsumer<String, Map<Integer, Long>> observe = (key, positions) -> {
             TrackedRow row = tracked(key);
             if (row != null) {
                 TopicBounds bounds = topics.computeIfAbsent(row.topic, topic -> new TopicBounds(queues, topic));
+                row.setResets(resetRows.getOrDefault(key, Collections.emptyMap()));
                 if (row.observe(positions, bounds, now)) {
                     lagging.add(row);
-                } else if (row.hasLosses() || lostResets.containsKey(key)) {
-                    onlyLosses.add(row);
+                } else if (row.hasLosses() || resetRows.containsKey(key)) {
+                    withoutLag.add(row);
                 }
                 group(row, now).addRow(row.isInUse(now, hasProxy));
             }
         };
-        observeRows(live, lostResets.keySet(), observe);
+        observeRows(live, resetRows.keySet(), observe);
         lagging.forEach(row -> row.setActive(isActive(row, now, hasProxy), now));
         lagging.stream()
                 .filter(row -> subscriptions(row).areAll(Subscriber.Style.PULL))
@@ -162,16 +167,15 @@ public final class LagTracker {
         long wall = wallMillis.getAsLong();
         lagging.forEach(row -> row.addTo(report, now, wall));
         addFiltersTo(report);
-        Stream.concat(lagging.stream(), onlyLosses.stream())
+        Stream.concat(lagging.stream(), withoutLag.stream())
                 .forEach(row -> row.addCausesTo(
                         report,
                         subscriptions(row),
                         cause(row, now, hasProxy),
-                        lostResets.getOrDefault(row.key, Collections.emptySet()),
                         now));
         groups.values().forEach(group -> group.addTo(report, queues, now, wall));
         lagging.forEach(row -> row.addDetailsTo(report));
-        onlyLosses.forEach(row -> row.addDetailsTo(report));
+        withoutLag.forEach(row -> row.addDetailsTo(report));
         lagging.forEach(row -> row.addReadsTo(report, queues, subscriptions(row), now));
         return report;
     }
@@ -179,13 +183,13 @@ public final class LagTracker {
     /** Observes all rows that are not known to be idle. */
     private void observeRows(
             Map<String, ? extends Map<Integer, Long>> live,
-            Set<String> lostResets,
+            Set<String> resetRows,
             BiConsumer<String, Map<Integer, Long>> observe) {
         Set<String> missing = missingRows(live);
         Set<String> changed = changes.take();
         if (changed != null && hasAllRows && missing.isEmpty()) {
             topics.values().forEach(TopicBounds::refresh);
-            Stream.concat(changed.stream(), lostResets.stream())
+            Stream.concat(changed.stream(), resetRows.stream())
                     .map(rows::get)
                     .filter(Objects::nonNull)
                     .forEach(TrackedRow::wake);

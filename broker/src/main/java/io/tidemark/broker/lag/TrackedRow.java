@@ -1,5 +1,9 @@
 package io.tidemark.broker.lag;
 
+import java.util.Objects;
+import java.util.Collections;
+import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.reset.ResetStatus;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueClient;
@@ -13,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +60,7 @@ final class TrackedRow {
     private volatile @Nullable Object anyQueue;
 
     /** By queue id. */
-    private final Map<Integer, WaitingReset> resets = new ConcurrentHashMap<>();
+    private Map<Integer, ResetStatus> resets = Collections.emptyMap();
 
     /** The unreadable queues that have messages but no offset of the group; null until there is one. */
     private @Nullable Set<Integer> removed;
@@ -107,15 +110,18 @@ final class TrackedRow {
         }
     }
 
-    /** Records the new offsets of a reset, by queue id. */
-    void reset(Map<Integer, Long> targets) {
+    /** Records that an operator has moved offsets. */
+    void reset() {
         wasReset = true;
-        targets.forEach((queueId, target) -> resets.put(queueId, new WaitingReset(target)));
+    }
+
+    /** Sets the states of the row's resets for this pass, by queue id. */
+    void setResets(Map<Integer, ResetStatus> statuses) {
+        resets = statuses;
     }
 
     /** Compares the row's positions with the topic's readable queues. Returns whether any queue has lag. */
     boolean observe(Map<Integer, Long> positions, TopicBounds bounds, long now) {
-        observeResets(positions);
         observeRemoved(positions, bounds);
         if (bounds.readable() != offsets.length) {
             resize(bounds.readable());
@@ -195,15 +201,6 @@ final class TrackedRow {
         }
         backlog.observe(Math.max(0, offset), offset < 0 ? -1 : previous, queue.start, queue.end, now);
         return true;
-    }
-
-    private void observeResets(Map<Integer, Long> positions) {
-        resets.forEach((queueId, reset) -> {
-            if (queueId >= offsets.length
-                    || !reset.observe(positions.getOrDefault(queueId, -1L), offsets[queueId], client(queueId))) {
-                resets.remove(queueId, reset);
-            }
-        });
     }
 
     /** Tracks the queues that were readable or still are writable. A lookup of any other queue would create it. */
@@ -312,18 +309,14 @@ final class TrackedRow {
         return (expiries != null && !expiries.isEmpty()) || (removed != null && !removed.isEmpty());
     }
 
-    /**
-     * @param ofTopic the cause of all queues with lag, or null
-     * @param lostResets the ids of the queues whose consumers have recently ignored a reset
-     */
-    void addCausesTo(
-            QueueReport report,
-            Subscriptions subscriptions,
-            @Nullable QueueCause ofTopic,
-            Set<Integer> lostResets,
-            long now) {
+    /** @param ofTopic the cause of all queues with lag, or null */
+    void addCausesTo(QueueReport report, Subscriptions subscriptions, @Nullable QueueCause ofTopic, long now) {
         SortedMap<Integer, QueueCause> causes = new TreeMap<>();
-        lostResets.forEach(queueId -> causes.put(queueId, QueueCause.RESET_LOST));
+        resets.forEach((queueId, reset) -> {
+            if (queueId < offsets.length) {
+                causes.put(queueId, cause(reset, backlogs[queueId] != null));
+            }
+        });
         boolean offsetsAreDue =
                 subscriptions.expectsOffsets(topic) && activeAt != NEVER && now - activeAt >= FIRST_OFFSET_MILLIS;
         for (int queueId = 0; queueId < offsets.length; queueId++) {
@@ -331,13 +324,10 @@ final class TrackedRow {
             if (backlog == null) {
                 continue;
             }
-            WaitingReset reset = resets.get(queueId);
             if (ofTopic != null) {
                 causes.put(queueId, ofTopic);
             } else if (backlog.hasStaleLock()) {
                 causes.put(queueId, QueueCause.STALE_LOCK);
-            } else if (reset != null && reset.isAt(offsets[queueId]) && !lostResets.contains(queueId)) {
-                causes.put(queueId, QueueCause.RESET_WAITING);
             } else if (offsetsAreDue && offsets[queueId] < 0 && backlog.waitingMillis(now) >= FIRST_OFFSET_MILLIS) {
                 causes.put(queueId, QueueCause.NEVER_READ);
             }
@@ -348,6 +338,16 @@ final class TrackedRow {
         if (!causes.isEmpty()) {
             report.causes(key, causes);
         }
+    }
+
+    /** A consumer that stays at the target of a reset is blocked only if a message waits there. */
+    private static QueueCause cause(ResetStatus reset, boolean hasLag) {
+        if (reset.kind == ResetStatus.Kind.LOST) {
+            return QueueCause.RESET_LOST;
+        }
+        return reset.kind == ResetStatus.Kind.WAITING || (reset.kind == ResetStatus.Kind.UNMOVED && hasLag)
+                ? QueueCause.RESET_WAITING
+                : QueueCause.RESET_FOLLOWED;
     }
 
     void addDetailsTo(QueueReport report) {
@@ -371,6 +371,11 @@ final class TrackedRow {
     }
 
     private @Nullable QueueClient client(int queueId) {
+        ResetStatus reset = resets.get(queueId);
+        Client named = reset == null ? null : reset.client;
+        if (named != null) {
+            return new QueueClient(Objects.toString(named.id, ""), named.link.address());
+        }
         Backlog backlog = backlogs[queueId];
         return backlog == null ? null : backlog.client();
     }

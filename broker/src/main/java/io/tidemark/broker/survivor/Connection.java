@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 
 /** A client's connection to the broker. There is one instance for each. Thread-safe. */
 public abstract class Connection {
-    final LookUps lookUps = new LookUps();
+    public final LookUps lookUps = new LookUps();
 
     /** When the connection last pulled at the end of a queue while the broker was no master. Such a pull waits for messages. */
     final Map<Position, Long> longPollNanos = new ConcurrentHashMap<>();
 
-    final String host;
+    protected final String host;
 
     /** Whether it is to the second port, to which a client with {@code vipChannelEnabled} sends all but pulls and heartbeats. */
-    final boolean isSecondary;
+    protected final boolean isSecondary;
 
     protected Connection(String host, boolean isSecondary) {
         this.host = host;
@@ -27,7 +27,7 @@ public abstract class Connection {
     public abstract @Nullable String clientId(String group);
 
     /** Whether both are this connection, or look like the two connections of one client. */
-    public final boolean isPairedWith(Connection other) {
+    final boolean isPairedWith(Connection other) {
         return equals(other) || (isSecondary != other.isSecondary && host.equals(other.host));
     }
 }

@@ -30,7 +30,8 @@ public final class LookUps {
         queue.followsStart = false;
     }
 
-    synchronized boolean explain(Position position, long offset) {
+    /** Whether a pull from this offset may be a seek. */
+    public synchronized boolean explain(Position position, long offset) {
         OfQueue queue = queues.get(Arrays.<Object>asList(position.topic, position.queueId));
         return queue != null && (offset == queue.latest || offset <= queue.seekMax);
     }

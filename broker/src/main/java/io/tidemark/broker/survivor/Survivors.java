@@ -62,11 +62,15 @@ public final class Survivors {
         return saved.observes ? null : correction;
     }
 
-    /** Returns the offset to store for a commit. */
-    public long commit(Connection connection, Position position, long offset, boolean isSynchronous) {
+    /**
+     * Returns the offset to store for a commit.
+     *
+     * @param isOutsider whether the commit is synchronous, and its connection is not registered for the group
+     */
+    public long commit(Connection connection, Position position, long offset, boolean isOutsider) {
         WatchedPosition watched = watched(position);
         long stored =
-                watched == null ? offset : watched.commit(connection, offset, isSynchronous, nanoClock.getAsLong());
+                watched == null ? offset : watched.commit(connection, offset, isOutsider, nanoClock.getAsLong());
         return saved.observes ? offset : stored;
     }
 

@@ -85,10 +85,10 @@ final class WatchedPosition {
     }
 
     /** Returns the offset to store for a commit. */
-    synchronized long commit(Connection connection, long offset, boolean isSynchronous, long nowNanos) {
+    synchronized long commit(Connection connection, long offset, boolean isOutsider, long nowNanos) {
         Reader reader = find(connection);
         boolean isKnown = reader != null && reader.connection.equals(connection);
-        if (isSynchronous && !isKnown && connection.clientId(position.group) == null) {
+        if (isOutsider && !isKnown) {
             // Admin tools reset a stopped group in this way.
             reset();
             return offset;

@@ -86,7 +86,14 @@ final class Gate {
      */
     synchronized boolean delayFor(Predicate<Runnable> work, DelayedRequest request, long nowNanos) {
         Waiting delayed = new Waiting(nowNanos + delayNanos, request);
-        return waiting.size() < WAITING_MAX && work.test(() -> delayed.end(true)) && waiting.add(delayed);
+        return waiting.size() < WAITING_MAX && work.test(() -> serveIfOpen(delayed)) && waiting.add(delayed);
+    }
+
+    /** If the broker has become master meanwhile, the request goes on waiting, now for the load. */
+    private void serveIfOpen(Waiting delayed) {
+        if (mode == Mode.OPEN) {
+            delayed.end(true);
+        }
     }
 
     /** Whether the gate has been delaying requests for at least this long. */

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.journal.StandbyJournal;
@@ -17,7 +18,6 @@ import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.slave.SlaveTerm;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.CommitListener;
-import io.tidemark.broker.sync.table.ResetsInFlight;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Standby;
@@ -137,6 +137,7 @@ public final class Replicator {
     /** Prepares a row for a POP request, which reads its offsets from the broker's table. */
     public void beforePop(String row) {
         context.store.avoided.popped(RowNames.topic(row), RowNames.group(row));
+        context.inbox.resets.pop(row);
         if (!observes()) {
             term.beforePop(row);
         }
@@ -219,8 +220,8 @@ public final class Replicator {
         return context.inbox.adminChanges;
     }
 
-    public ResetsInFlight resetsInFlight() {
-        return context.inbox.resetsInFlight;
+    public Resets resets() {
+        return context.inbox.resets;
     }
 
     public boolean isStrict() {
@@ -324,7 +325,7 @@ public final class Replicator {
         }
     }
 
-    /** Follows the role, advances the mark and ends timeouts. Never waits. Returns the next pause in milliseconds. */
+    /** Follows the role, advances the mark, drives the resets and ends timeouts. Never waits. Returns the next pause in milliseconds. */
     public synchronized long tick() {
         try {
             followRole(context.store.broker.role());
@@ -355,6 +356,7 @@ public final class Replicator {
         }
         long nanos = context.environment.nanos();
         attachWait.check(term, stepFailed, nanos);
+        context.inbox.resets.tick();
         if (role.isMaster() && attachWait.isOver() && (justSaved || nanos - markedNanos >= MARK_NANOS)) {
             justSaved = false;
             markedNanos = nanos;
@@ -384,7 +386,8 @@ public final class Replicator {
         if (!role.equals(Role.STARTING)) {
             context.store.touched.restart();
             context.store.avoided.restart();
-            context.inbox.resetsInFlight.clear();
+            context.inbox.resets.cancelAll();
+            context.inbox.resets.early.restart();
             context.inbox.commits.take().waiters.forEach(waiter -> waiter.fail("the broker's role changed"));
         }
         if (now.equals(Role.SLAVE)) {

@@ -69,6 +69,12 @@ public final class Claim {
         this.lineage = lineage;
     }
 
+    /** Returns the claim as a write with the next sequence number leaves it, if that changes nothing else. */
+    public Claim afterWrite() {
+        return new Claim(
+                token, epoch, session, sequence + 1, idleMillis, mark, markEpoch, logPosition, skipped, owner, acting, lineage);
+    }
+
     /** Returns the claim as a write with this lineage and log position leaves it. */
     public Claim with(String other, long otherPosition) {
         return new Claim(

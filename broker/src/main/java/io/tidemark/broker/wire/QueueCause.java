@@ -13,7 +13,9 @@ public enum QueueCause {
     READ_FORBIDDEN(10),
     BROADCASTING(11),
     RESET_LOST(12),
-    STALE_LOCK(13);
+    STALE_LOCK(13),
+    /** No obstacle, but the end of {@link #RESET_WAITING}. */
+    RESET_FOLLOWED(14);
 
     /** The number in a queue report. */
     final int code;

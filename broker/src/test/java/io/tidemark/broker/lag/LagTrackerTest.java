@@ -30,7 +30,7 @@ class LagTrackerTest {
             () -> table,
             new ExactChanges(table),
             queues,
-            new SentResets(() -> table, true, () -> 0),
+            Map::of,
             (kind, text) -> {},
             () -> millis * 1_000_000,
             () -> WALL_MILLIS);

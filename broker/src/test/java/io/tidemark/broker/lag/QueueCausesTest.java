@@ -2,6 +2,9 @@ package io.tidemark.broker.lag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.tidemark.broker.sync.FakeConsumers;
+import io.tidemark.broker.sync.reset.ResetStatus;
 import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueClient;
 import io.tidemark.core.protocol.lag.LagCause;
@@ -22,12 +25,12 @@ class QueueCausesTest {
     private final Map<String, Map<Integer, Long>> table = new HashMap<>(Map.of(ROW, Map.of(0, 5L)));
     private final FakeQueues queues = new FakeQueues();
     private long seconds;
-    private final SentResets resets = new SentResets(() -> table, true, () -> seconds * 1_000_000_000);
+    private final Map<String, Map<Integer, ResetStatus>> resets = new HashMap<>();
     private final LagTracker tracker = new LagTracker(
             () -> table,
             new ExactChanges(table),
             queues,
-            resets,
+            () -> resets,
             (kind, text) -> {},
             () -> seconds * 1_000_000_000,
             () -> 0);
@@ -125,31 +128,27 @@ class QueueCausesTest {
         queues.lockHolder = new QueueClient("a", "127.0.0.1:1");
         after(10);
         table.put(ROW, Map.of(0, 6L));
-        tracker.reset(ROW, Map.of(0, 6L));
+        tracker.reset(ROW);
     }
 
-    @Test
-    void aResetWaitsUntilItsConsumerMakesProgress() {
-        resetTo6();
-        table.put(ROW, Map.of(0, 5L));
-        assertThat(causesAfter(10))
-                .as("while the consumer commits its old offset")
-                .isEmpty();
-        table.put(ROW, Map.of(0, 6L));
-        assertThat(causesAfter(600)).containsExactly(ROW + " 0 RESET_WAITING");
-        table.put(ROW, Map.of(0, 7L));
-        assertThat(causesAfter(5)).isEmpty();
-    }
-
-    @Test
-    void aResetToTheEndWaitsUntilItsConsumerIsRestarted() {
-        queues.end = 6;
-        resetTo6();
+    @ParameterizedTest
+    @CsvSource({
+        "WAITING, 6, 4", "WAITING, 10, 4", "UNMOVED, 6, 4", "UNMOVED, 10, 14",
+        "FOLLOWED, 6, 14", "FOLLOWED, 10, 14", "LOST, 6, 12", "LOST, 10, 12"
+    })
+    void theStateOfAResetIsReportedWithItsConsumerEvenWithoutLag(ResetStatus.Kind kind, long offset, int code) {
+        table.put(ROW, Map.of(0, offset));
         after(60);
-        queues.end = 7;
-        assertThat(causesAfter(60)).containsExactly(ROW + " 0 RESET_WAITING");
-        queues.lockHolder = new QueueClient("a", "127.0.0.1:2");
-        assertThat(causesAfter(10)).isEmpty();
+        resets.put(ROW, Map.of(0, new ResetStatus(kind, FakeConsumers.pushConsumer("a"))));
+
+        var details = Objects.requireNonNull(after(5).details());
+        assertThat(details.causes().get(ROW)).singleElement().matches(cause -> cause.code() == code);
+        assertThat(details.rows().get(ROW))
+                .singleElement()
+                .matches(queue -> Objects.requireNonNull(queue.client()).id().equals("a"));
+
+        resets.clear();
+        assertThat(causesAfter(5)).isEmpty();
     }
 
     @Test
@@ -196,16 +195,5 @@ class QueueCausesTest {
         assertThat(causesAfter(5)).containsExactly(ROW + " 0 MIXED_SUBSCRIPTIONS");
         queues.subscribers = List.of(broadcasting);
         assertThat(causesAfter(5)).containsExactly(ROW + " 0 BROADCASTING");
-    }
-
-    @Test
-    void aLostResetIsReportedForAnHourEvenWithoutLag() {
-        resets.add(ROW, Map.of(0, 10L), Map.of(0, 5L), SentResets.Delivery.SENT, () -> {});
-        after(45);
-        assertThat(resets.commit(ROW, 0, 10, true, false)).isEqualTo(SentResets.Commit.LOSES_RESET);
-        table.put(ROW, Map.of(0, 10L));
-
-        assertThat(causesAfter(3_595)).containsExactly(ROW + " 0 RESET_LOST");
-        assertThat(causesAfter(5)).isEmpty();
     }
 }

@@ -27,7 +27,7 @@ class ReadAheadTest {
             () -> table,
             new ExactChanges(table),
             queues,
-            new SentResets(() -> table, true, () -> 0),
+            Map::of,
             (kind, text) -> history.add(text),
             () -> seconds * 1_000_000_000,
             () -> 0);

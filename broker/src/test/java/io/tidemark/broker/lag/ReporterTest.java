@@ -32,7 +32,7 @@ class ReporterTest {
                     () -> Map.of("orders@billing", Map.of(0, 1L)),
                     () -> null,
                     queues,
-                    new SentResets(Map::of, true, () -> 0),
+                    Map::of,
                     (kind, text) -> {},
                     () -> nanos,
                     () -> 0),

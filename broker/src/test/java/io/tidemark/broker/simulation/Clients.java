@@ -1,5 +1,10 @@
 package io.tidemark.broker.simulation;
 
+import org.jspecify.annotations.Nullable;
+import io.tidemark.broker.sync.reset.Sender;
+import io.tidemark.broker.sync.reset.Resets;
+import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.FakeConsumers;
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.DelayLevels;
@@ -29,6 +34,7 @@ final class Clients {
     }
 
     private final World world;
+    private int consumers;
 
     Clients(World world) {
         this.world = world;
@@ -95,17 +101,26 @@ final class Clients {
         if (served != null) {
             broker.interfere("serves another offset");
         }
+        Client client = FakeConsumers.pushConsumer("consumer-" + ++consumers);
+        if (plugin != null && !pops) {
+            startAtOffset(broker, plugin.resets(), client, position, served);
+        }
         Start start =
                 world.oracle.check(broker, position, served != null ? served : Tables.get(broker.tables.own, position));
         int twinEnd = Math.max(start.twin(), start.queue().size() - backlog);
         int end = Math.max(start.own(), twinEnd);
         process(start, end, commit == Commit.AFTER_FAILURE && broker.isMaster() && end > start.twin());
-        broker.pendingResets.remove(position);
-
+        broker.consumers.take(position);
         long before = Objects.requireNonNullElse(Tables.get(broker.tables.own, position), -1L);
         // A consumer that rests at an offset commits it every few seconds.
         boolean hooked = !broker.isMaster()
                 || (!pops && (commit == Commit.ONEWAY || commit == Commit.SYNCHRONOUS || before == end));
+        if (plugin != null && !pops) {
+            Sender sender = Sender.ofCommit(client, commit != Commit.SYNCHRONOUS, false);
+            if (!plugin.resets().commit(sender, position.row(), position.queueId(), end)) {
+                throw start.violation(Violation.Kind.REPEATS, "commits " + end + ", which is dropped");
+            }
+        }
         if (plugin != null && hooked) {
             plugin.beforeChange(position.row());
         }
@@ -123,6 +138,17 @@ final class Clients {
             awaitCommit(plugin, start, end, move);
         } else {
             plugin.committed(position.row(), position.queueId(), null);
+        }
+    }
+
+    /** Sends the query and the first pull of a new consumer, which no reset may move. */
+    private static void startAtOffset(
+            SimulatedBroker broker, Resets resets, Client client, Position position, @Nullable Long served) {
+        resets.query(Sender.ofQuery(client), position.row(), position.queueId(), served);
+        Long offset = served != null ? served : Tables.get(broker.tables.own, position);
+        Sender sender = Sender.ofPull(client, Sender.Pull.PLAIN, false);
+        if (resets.pull(sender, position.row(), position.queueId(), offset == null ? 0 : offset, 32) != Resets.SERVE) {
+            throw new Violation(Violation.Kind.STALE_RESET, "a new consumer of " + position + " is redirected");
         }
     }
 
@@ -196,13 +222,15 @@ final class Clients {
         Map<Integer, Long> before = copy(broker, row);
         for (Position position : Position.ofGroup(group)) {
             long offset = broker.store.queue(position).size() * (long) percent / 100;
-            broker.pendingResets.remove(position);
+            broker.consumers.assigned.put(FakeConsumers.key(row, position.queueId()), offset);
             world.oracle.reset(broker, position, offset);
             broker.tables.putOwn(position, offset, broker.store);
         }
         if (broker.plugin != null) {
             try (AdminChanges.Request request = broker.plugin.adminChanges().begin(row::equals)) {
-                request.set(command(AdminCommand.Kind.RESET, id), row, before, copy(broker, row));
+                AdminCommand command = command(AdminCommand.Kind.RESET, id);
+                broker.plugin.resets().adopt(command, row, before, copy(broker, row));
+                request.set(command, row, before, copy(broker, row));
             }
             broker.plugin.reset(row);
         }
@@ -219,6 +247,7 @@ final class Clients {
         if (broker.plugin != null) {
             try (AdminChanges.Request request = broker.plugin.adminChanges().begin(row::equals)) {
                 request.replaced(command(AdminCommand.Kind.DELETE, id), row, before, Map.of());
+                broker.plugin.resets().cancel(row);
             }
             broker.plugin.deletedGroup(group, List.of(row));
         }
@@ -265,6 +294,7 @@ final class Clients {
 
         world.oracle.stock.findStrays(broker);
         if (broker.plugin != null) {
+            rows.forEach(broker.plugin.resets()::cancel);
             broker.plugin.deletedTopic(Position.TOPIC);
         }
     }

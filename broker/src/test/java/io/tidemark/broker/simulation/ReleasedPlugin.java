@@ -75,9 +75,6 @@ final class ReleasedPlugin {
 
     private void load(Row row) {
         for (int i = 0; i < row.size(); i++) {
-            if (row.held(i)) {
-                broker.reset(row.key(), Map.of(row.queueId(i), row.offset(i)), /* isLoad= */ true);
-            }
             broker.commit(row.key(), row.queueId(i), row.offset(i));
         }
     }

@@ -49,7 +49,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     /** The {@link Protection#era} in which the process started. */
     final int startEra;
 
-    final Set<Position> pendingResets = new HashSet<>();
+    final SimulatedConsumers consumers;
 
     /** The rows that were copied from another broker, until the plug-in asks for them. */
     final Set<String> copied = new HashSet<>();
@@ -96,6 +96,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.startEra = world.oracle.protection.era;
         this.startMillis = world.millis;
         this.observes = host.jar == Host.Jar.OBSERVING;
+        this.consumers = new SimulatedConsumers(world, this);
         this.delays = new SimulatedDelayLevels(world, store);
         this.retries = new SimulatedRetries(world, this);
         this.log = new SimulatedLog(
@@ -149,7 +150,6 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         nextStepMillis = world.millis;
         nextFollowMillis = world.millis;
         released = null;
-        pendingResets.clear();
         world.oracle.stock.findStrays(this);
         world.oracle.protection.roleChanged(this, wasSlave);
         if (next.equals(Role.SLAVE)) {
@@ -309,6 +309,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     @Override
     public void commit(String row, int queueId, long offset) {
         interfere("commits");
+        consumers.committing(Position.of(row, queueId));
         tables.putOwn(Position.of(row, queueId), offset, store);
     }
 
@@ -333,29 +334,12 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     public void remove(String row) {
         interfere("deletes");
         tables.own.remove(row);
-        pendingResets.removeIf(position -> position.row().equals(row));
+        consumers.assigned.keySet().removeIf(key -> key.startsWith(row + "/"));
     }
 
     @Override
-    public void reset(String row, Map<Integer, Long> offsets, boolean isLoad) {
-        interfere("resets");
-        offsets.forEach((queueId, offset) -> {
-            Position position = Position.of(row, queueId);
-            if (world.setup.bug() != Setup.Bug.RESET_DROPPED) {
-                tables.putOwn(position, world.setup.bug() == Setup.Bug.RESET_MISPLACED ? offset / 2 : offset, store);
-            }
-            pendingResets.add(position);
-        });
-    }
-
-    @Override
-    public boolean isResetPending(String row, int queueId) {
-        return pendingResets.contains(Position.of(row, queueId));
-    }
-
-    @Override
-    public void cancelReset(String row, int queueId) {
-        pendingResets.remove(Position.of(row, queueId));
+    public SimulatedConsumers consumers() {
+        return consumers;
     }
 
     @Override

@@ -2,9 +2,9 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.table.AdminChanges;
-import io.tidemark.broker.sync.table.ResetsInFlight;
 import io.tidemark.broker.wire.AdminCommand;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,8 +29,15 @@ class AdminChangesTest extends TermFixture {
         return command;
     }
 
+    private Running observer() {
+        FakeBroker broker = new FakeBroker();
+        broker.mode = Mode.OBSERVE;
+        broker.commit(ROW, 0, 100);
+        return start(broker);
+    }
+
     private static void skipOnServerSide(Running master) {
-        master.context.inbox.resetsInFlight.add(reset(master, 500), ROW, true, Map.of(0, 100L), Map.of(0, 500L));
+        master.context.inbox.resets.adopt(reset(master, 500), ROW, Map.of(0, 100L), Map.of(0, 500L));
         master.run(1);
     }
 
@@ -188,7 +195,7 @@ class AdminChangesTest extends TermFixture {
 
     @Test
     void theOldOffsetThatAPullCommitsAfterASkipIsNoRewind() {
-        Running master = attachedMaster();
+        Running master = observer();
         skipOnServerSide(master);
         master.broker.commit(ROW, 0, 104);
         master.run(10);
@@ -199,9 +206,9 @@ class AdminChangesTest extends TermFixture {
 
     @Test
     void aBackwardCommitIsARewindOnceTheConsumerHasConfirmedTheSkip() {
-        Running master = attachedMaster();
+        Running master = observer();
         skipOnServerSide(master);
-        master.context.inbox.resetsInFlight.committed(ROW, 0, 500);
+        assertThat(master.context.inbox.resets.carriedOutBy(ROW, 0, 500, 500)).isNull();
         master.broker.commit(ROW, 0, 104);
         master.run(1);
 
@@ -210,24 +217,26 @@ class AdminChangesTest extends TermFixture {
 
     @Test
     void aSkipThatNoConsumerConfirmsStopsHidingTheBrokersOffset() {
-        Running master = attachedMaster();
+        Running master = observer();
         skipOnServerSide(master);
         master.broker.commit(ROW, 0, 104);
-        master.run(42);
+        master.run(47);
 
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(104);
     }
 
     @Test
     void onlyTheFirstCommitOfItsOffsetCarriesOutAClientSideReset() {
-        ResetsInFlight resets = attachedMaster().context.inbox.resetsInFlight;
+        Running master = observer();
+        master.broker.consumers.usesServerSide = false;
+        master.broker.consumers.registered.add(FakeConsumers.pushConsumer("a"));
+        Resets resets = master.context.inbox.resets;
         AdminCommand command = command(AdminCommand.Kind.RESET);
-        resets.add(command, ROW, false, Map.of(0, 100L), Map.of(0, 500L));
+        resets.adopt(command, ROW, Map.of(0, 100L), Map.of(0, 500L));
 
-        assertThat(resets.commandOf(ROW, 0, 100, 104)).isNull();
-        assertThat(resets.commandOf(ROW, 1, 104, 500)).isNull();
-        assertThat(resets.commandOf(ROW, 0, 104, 500)).isSameAs(command);
-        resets.committed(ROW, 0, 500);
-        assertThat(resets.commandOf(ROW, 0, 500, 500)).isNull();
+        assertThat(resets.carriedOutBy(ROW, 0, 100, 104)).isNull();
+        assertThat(resets.carriedOutBy(ROW, 1, 104, 500)).isNull();
+        assertThat(resets.carriedOutBy(ROW, 0, 104, 500)).isSameAs(command);
+        assertThat(resets.carriedOutBy(ROW, 0, 500, 500)).isNull();
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.port.Consumers;
 import io.tidemark.broker.sync.lineage.TableMark;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;
@@ -25,7 +26,14 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
 
     public final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();
     private final Set<String> copied = new HashSet<>();
-    final Set<String> pendingResets = ConcurrentHashMap.newKeySet();
+    public final FakeConsumers consumers = new FakeConsumers() {
+        @Override
+        public boolean assign(String row, Map<Integer, Long> offsets) {
+            boolean isAssigned = super.assign(row, offsets);
+            failWith(resetFailure);
+            return isAssigned;
+        }
+    };
     final FakeDelayLevels delayLevels = new FakeDelayLevels();
     final MemoryJournal standbyFile = new MemoryJournal();
     final List<OwnService> services = new ArrayList<>();
@@ -276,22 +284,13 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     }
 
     @Override
-    public void reset(String row, Map<Integer, Long> offsets, boolean isLoad) {
-        offsets.forEach((queueId, offset) -> {
-            commit(row, queueId, offset);
-            pendingResets.add(row + "/" + queueId);
-        });
-        failWith(resetFailure);
+    public Consumers consumers() {
+        return consumers;
     }
 
-    @Override
+    /** Whether RocketMQ would move the position's next POP. */
     public boolean isResetPending(String row, int queueId) {
-        return pendingResets.contains(row + "/" + queueId);
-    }
-
-    @Override
-    public void cancelReset(String row, int queueId) {
-        pendingResets.remove(row + "/" + queueId);
+        return consumers.isAssigned(row, queueId);
     }
 
     @Override

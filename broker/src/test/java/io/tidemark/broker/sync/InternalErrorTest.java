@@ -61,7 +61,7 @@ class InternalErrorTest extends TermFixture {
 
     private void assertConsumerKeepsItsProgress(Running master) {
         assertThat(master.query()).isEqualTo(10);
-        master.broker.pendingResets.clear();
+        master.broker.consumers.assigned.clear();
         master.broker.commit(ROW, 0, 50);
 
         master.run(2);

@@ -127,7 +127,7 @@ class PublishingTest extends TermFixture {
         assertThat(tidemark.isHeld(ROW, 0)).isTrue();
 
         broker.commit(ROW, 0, 10);
-        broker.pendingResets.clear();
+        broker.consumers.assigned.clear();
         master.run(1);
         assertThat(tidemark.isHeld(ROW, 0)).isFalse();
     }
@@ -138,7 +138,7 @@ class PublishingTest extends TermFixture {
         master.receiveChanges();
         broker.remove(ROW);
         master.run(1);
-        assertThat(broker.pendingResets).isEmpty();
+        assertThat(broker.consumers.assigned).isEmpty();
         assertThat(tidemark.rowNames()).isEmpty();
     }
 

@@ -1,7 +1,6 @@
 package io.tidemark.broker.host.offsets;
 
 import io.tidemark.broker.host.release.Symbol;
-import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.lineage.TableMark;
 import io.tidemark.broker.sync.port.BrokerOffsets;
@@ -11,7 +10,6 @@ import io.tidemark.broker.sync.table.RowNames;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -33,7 +31,6 @@ public final class StockOffsetTable implements BrokerOffsets {
     private final ConsumerOffsetManager manager;
     private final ObservedTable table;
 
-    private final ConsumerResets resets;
     private final Mode mode;
 
     /** Whether the manager saves each commit instead of the whole table. */
@@ -43,20 +40,13 @@ public final class StockOffsetTable implements BrokerOffsets {
     private Map<Integer, Long> savedFields = Collections.emptyMap();
 
     private volatile Runnable beforeWrite = () -> {};
-    private volatile ResetListener resetListener = (row, before, after, change) -> change.run();
-
-    /** Is told of a reset before it is made, and must run {@code change}, which makes it. The maps are by queue id. */
-    public interface ResetListener {
-        void reset(String row, Map<Integer, Long> before, Map<Integer, Long> after, Runnable change);
-    }
 
     /** Must be called after the broker has loaded its offsets, and before it starts. */
-    public StockOffsetTable(BrokerController controller, ConsumerResets resets, Mode mode) {
+    public StockOffsetTable(BrokerController controller, Mode mode) {
         this.mode = mode;
         this.manager = controller.getConsumerOffsetManager();
         this.table = new ObservedTable(manager, manager.getOffsetTable(), System::nanoTime);
         Symbol.SET_TABLE.call(manager, table);
-        this.resets = resets;
         this.savesOnlyCommits = Objects.equals(Symbol.CONFIG_STORE.call(controller.getBrokerConfig()), "v2")
                 || Symbol.SAVES_INCREMENTALLY.isTrue(controller.getBrokerConfig());
     }
@@ -144,34 +134,9 @@ public final class StockOffsetTable implements BrokerOffsets {
         checkChange(row);
         Map<Integer, Long> removed = table.remove(row);
         if (removed != null) {
-            removed.keySet().forEach(queueId -> cancelReset(row, queueId));
+            removed.keySet().forEach(queueId -> Symbol.ERASE_RESET.call(manager, RowNames.topic(row), RowNames.group(row), queueId));
             Symbol.REMOVE_STORED_ROW.call(manager, row);
         }
-    }
-
-    @Override
-    public void reset(String row, Map<Integer, Long> offsets, boolean isLoad) {
-        checkChange(row);
-        Map<Integer, Long> live = table.get(row);
-        Map<Integer, Long> before = live == null ? Collections.emptyMap() : new HashMap<>(live);
-        resetListener.reset(row, before, offsets, () -> {
-            offsets.forEach((queueId, offset) -> commit(row, queueId, offset));
-            resets.redirect(row, offsets, isLoad);
-        });
-    }
-
-    public void onReset(ResetListener listener) {
-        resetListener = listener;
-    }
-
-    @Override
-    public boolean isResetPending(String row, int queueId) {
-        return resets.isPending(row, queueId);
-    }
-
-    @Override
-    public void cancelReset(String row, int queueId) {
-        resets.cancel(row, queueId);
     }
 
     @Override

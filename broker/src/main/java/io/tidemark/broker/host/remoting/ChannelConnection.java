@@ -1,5 +1,7 @@
 package io.tidemark.broker.host.remoting;
 
+import java.util.Objects;
+import io.tidemark.broker.sync.port.Client;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
@@ -11,11 +13,11 @@ import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Connection} of one of the broker's channels. Thread-safe. */
-public final class ChannelConnection extends Connection {
+public final class ChannelConnection extends Connection implements Client.Link {
     private static final AttributeKey<ChannelConnection> KEY = AttributeKey.valueOf("tidemark.connection");
 
     private final BrokerController controller;
-    private final Channel channel;
+    public final Channel channel;
 
     private ChannelConnection(BrokerController controller, Channel channel, boolean isSecondary) {
         super(hostOf(channel), isSecondary);
@@ -43,8 +45,29 @@ public final class ChannelConnection extends Connection {
                 : "unknown";
     }
 
+    /** Returns host:port, without the host name that a socket address puts before a slash. */
+    public static String addressOf(Channel channel) {
+        String address = Objects.toString(channel.remoteAddress(), "");
+        return address.substring(address.lastIndexOf('/') + 1);
+    }
+
     @Override
-    protected boolean isOpen() {
+    public String host() {
+        return host;
+    }
+
+    @Override
+    public String address() {
+        return addressOf(channel);
+    }
+
+    @Override
+    public boolean isSecondary() {
+        return isSecondary;
+    }
+
+    @Override
+    public boolean isOpen() {
         return channel.isActive();
     }
 

@@ -126,7 +126,8 @@ public final class Heartbeats {
         return elements == null ? Collections.emptySet() : (Collection<?>) elements;
     }
 
-    private static Map<String, Subscriber> consumersOf(Channel connection) {
+    /** Returns the consumers in a connection's last heartbeat, by group. */
+    public static Map<String, Subscriber> consumersOf(Channel connection) {
         Map<String, Subscriber> consumers = connection.attr(CONSUMERS).get();
         return consumers == null ? Collections.emptyMap() : consumers;
     }

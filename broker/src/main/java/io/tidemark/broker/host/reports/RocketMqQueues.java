@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.reports;
 
+import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.netty.channel.Channel;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.offsets.PullOffsets;
@@ -184,7 +185,7 @@ public final class RocketMqQueues implements Queues {
     public QueueClient client(String group, Object connection) {
         ClientChannelInfo consumer = connections(group).get((Channel) connection);
         return new QueueClient(
-                consumer == null ? "" : Objects.toString(consumer.getClientId(), ""), address((Channel) connection));
+                consumer == null ? "" : Objects.toString(consumer.getClientId(), ""), ChannelConnection.addressOf((Channel) connection));
     }
 
     @Override
@@ -203,15 +204,9 @@ public final class RocketMqQueues implements Queues {
                 id,
                 connections(group).values().stream()
                         .filter(consumer -> id.equals(consumer.getClientId()))
-                        .map(consumer -> address(consumer.getChannel()))
+                        .map(consumer -> ChannelConnection.addressOf(consumer.getChannel()))
                         .findFirst()
                         .orElse(""));
-    }
-
-    /** Returns host:port, without the host name that a socket address puts before a slash. */
-    private static String address(Channel channel) {
-        String address = Objects.toString(channel.remoteAddress(), "");
-        return address.substring(address.lastIndexOf('/') + 1);
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.tidemark.broker.host.requests;
 
 import static java.util.Collections.singleton;
 
-import io.tidemark.broker.host.resets.ConsumerResets;
+import java.util.Arrays;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.AdminCommand;
@@ -43,7 +43,7 @@ final class AdminCommits {
     AdminCommand commandOf(AdminSession session, String row, int queueId, long offset, boolean namesBroker) {
         String group = RowNames.group(row);
         String source = session.inspectedGroup();
-        Object position = ConsumerResets.key(row, queueId);
+        Object position = Arrays.<Object>asList(row, queueId);
         if (!source.isEmpty() && session.takeLookUp(row, queueId, offset)) {
             return session.continued(Kind.RESET, row, RESET, singleton(position));
         }

@@ -4,9 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Collections.emptyMap;
 import static java.util.Collections.singletonMap;
 
-import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.sync.reset.Sender;
+import io.tidemark.broker.host.resets.RocketMqConsumers;
+import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.host.remoting.Exchange;
-import io.tidemark.broker.lag.SentResets.Delivery;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.AdminChanges;
@@ -26,7 +27,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -38,15 +38,17 @@ final class AdminHooks {
     private final BrokerController controller;
     private final Replicator replicator;
     private final BrokerOffsets offsets;
-    private final ResetHooks sentResets;
+    private final RocketMqConsumers consumers;
+    private final Resets resets;
     private final AdminCommits commits;
 
-    AdminHooks(BrokerController controller, Replicator replicator, BrokerOffsets offsets, ResetHooks sentResets) {
+    AdminHooks(BrokerController controller, Replicator replicator, BrokerOffsets offsets, RocketMqConsumers consumers) {
         this.controller = controller;
         this.replicator = replicator;
         this.offsets = offsets;
-        this.sentResets = sentResets;
-        this.commits = new AdminCommits(offsets::rows, sentResets.pulls::of);
+        this.consumers = consumers;
+        this.resets = replicator.resets();
+        this.commits = new AdminCommits(offsets::rows, consumers.pulls::of);
     }
 
     @Nullable
@@ -57,45 +59,40 @@ final class AdminHooks {
         return response;
     }
 
-    @Nullable
-    RemotingCommand searchOffset(Exchange exchange) throws Exception {
-        session(exchange).prepare();
-        return lookUp(exchange);
+    /** Reports the offset that the broker has returned for a time or for the end of a queue. */
+    void lookedUp(Exchange exchange, long offset) {
+        if (isInCommand(exchange)) {
+            session(exchange).lookedUp(exchange.field("topic"), (int) exchange.number("queueId"), offset);
+        }
     }
 
-    /** Handles a request whose response is an offset of a queue. */
+    /** Returns the admin tool's command to which a synchronous commit from an unregistered connection belongs, or null. */
     @Nullable
-    RemotingCommand lookUp(Exchange exchange) throws Exception {
-        RemotingCommand response = exchange.process();
-        AdminSession session = session(exchange);
-        if (response != null
-                && Exchange.succeeded(response)
-                && !session.inspectedGroup().isEmpty()) {
-            Object offset = Symbol.FOUND_OFFSET.call(response.readCustomHeader());
-            if (offset != null) {
-                session.lookedUp(exchange.field("topic"), (int) exchange.number("queueId"), (Long) offset);
-            }
-        }
-        return response;
+    AdminCommand commandOf(Exchange exchange, String row) {
+        return commits.commandOf(
+                session(exchange),
+                row,
+                exchange.queueId(),
+                exchange.number("commitOffset"),
+                !exchange.field("bname").isEmpty());
+    }
+
+    /** Whether the connection has just read a group's progress, as the commands do that take several commits. */
+    boolean isInCommand(Exchange exchange) {
+        return !session(exchange).inspectedGroup().isEmpty();
     }
 
     /**
      * Processes a commit, and reports it if it carries out an admin's command.
      *
-     * @param byTool whether the commit is synchronous, and its connection is not registered as a consumer of the group
+     * @param own the result of {@link #commandOf}
      */
     @Nullable
-    RemotingCommand commit(Exchange exchange, String row, int queueId, long before, boolean byTool) throws Exception {
+    RemotingCommand commit(Exchange exchange, Sender sender, String row, long before, @Nullable AdminCommand own)
+            throws Exception {
+        int queueId = exchange.queueId();
         long offset = exchange.number("commitOffset");
-        AdminCommand own = byTool
-                ? commits.commandOf(
-                        session(exchange),
-                        row,
-                        queueId,
-                        offset,
-                        !exchange.field("bname").isEmpty())
-                : null;
-        AdminCommand command = own != null ? own : replicator.resetsInFlight().commandOf(row, queueId, before, offset);
+        AdminCommand command = own != null ? own : resets.carriedOutBy(row, queueId, before, offset);
         try (AdminChanges.Request request =
                 command == null ? null : replicator.adminChanges().begin(row::equals)) {
             RemotingCommand response = exchange.process();
@@ -105,11 +102,8 @@ final class AdminHooks {
             }
             if (request != null && command != null) {
                 request.set(command, row, singletonMap(queueId, before), singletonMap(queueId, offset));
-                replicator.resetsInFlight().remove(row, queueId);
-            } else {
-                replicator.resetsInFlight().committed(row, queueId, offset);
             }
-            if (byTool) {
+            if (sender.isOutsider()) {
                 session(exchange).committed(new AdminSession.Commit(row, queueId, before, offset, own));
             }
             return response;
@@ -118,34 +112,30 @@ final class AdminHooks {
 
     @Nullable
     RemotingCommand reset(Exchange exchange) throws Exception {
-        String group = exchange.field("group");
-        String row = RowNames.of(exchange.field("topic"), group);
+        String row = RowNames.of(exchange.field("topic"), exchange.field("group"));
         AdminSession session = session(exchange);
-        session.prepare();
         // The reset of a single queue begins with a commit of the new offset.
         AdminSession.Commit first =
                 session.takeCommit(row, (int) exchange.number("queueId"), exchange.number("offset"));
         AdminCommand command =
                 first != null && first.command != null ? first.command : session.single(Kind.RESET, AdminCommits.RESET);
         session.end();
-        boolean serverSide = Symbol.SERVER_SIDE_RESETS.isTrue(controller.getBrokerConfig());
+        // RocketMQ leaves a client-side reset to the consumers' commits, and so does an observer.
+        boolean movesTable = consumers.usesServerSide() || !replicator.observes();
         replicator.beforeChange(row);
         try (AdminChanges.Request request = replicator.adminChanges().begin(row::equals)) {
             Map<Integer, Long> before = copy(row);
             RemotingCommand response = exchange.process();
             Map<Integer, Long> targets =
                     response != null && Exchange.succeeded(response) ? resetOffsets(response.getBody()) : emptyMap();
-            Map<Integer, Long> moved = new TreeMap<>(serverSide ? targets : emptyMap());
+            Map<Integer, Long> moved = new TreeMap<>(movesTable ? targets : emptyMap());
             if (first != null && first.command == null) {
                 before.put(first.queueId, first.before);
                 moved.putIfAbsent(first.queueId, first.after);
             } else if (first != null && before.getOrDefault(first.queueId, -1L) == first.after) {
                 moved.remove(first.queueId);
             }
-            if (!targets.isEmpty() && (serverSide || followsClientSideResets(group))) {
-                replicator.resetsInFlight().add(command, row, serverSide, before, targets);
-            }
-            sentResets.send(row, before, targets, serverSide ? Delivery.WITH_NEXT_PULL : Delivery.ONLY_SENT, () -> {});
+            resets.adopt(command, row, before, targets);
             request.set(command, row, before, moved);
             if (Exchange.succeeded(response) && offsets.rows().containsKey(row)) {
                 replicator.reset(row);
@@ -164,13 +154,6 @@ final class AdminHooks {
         return targets;
     }
 
-    /** Pull consumers ignore the broker's request, so their commits stay ordinary even if they reach its offset. */
-    private boolean followsClientSideResets(String group) {
-        ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
-        return consumers != null
-                && !String.valueOf(Symbol.GROUP_TYPE.call(consumers)).equals("CONSUME_ACTIVELY");
-    }
-
     /** A clone without a topic covers all topics of its source. */
     @Nullable
     RemotingCommand cloneGroup(Exchange exchange) throws Exception {
@@ -179,7 +162,6 @@ final class AdminHooks {
         Predicate<String> selected = row -> RowNames.group(row).equals(group)
                 && (topic.isEmpty() || RowNames.topic(row).equals(topic));
         AdminSession session = session(exchange);
-        session.prepare();
         replicator.beforeChange(RowNames.of(topic, group));
         try (AdminChanges.Request request = replicator.adminChanges().begin(selected)) {
             Map<String, Map<Integer, Long>> before = copy(selected);
@@ -192,7 +174,7 @@ final class AdminHooks {
                     // The broker gives each row that it clones a new map. A commit changes the old one.
                     if (!old.contains(offsets.rows().get(row))) {
                         request.replaced(command, row, before.getOrDefault(row, emptyMap()), after);
-                        replicator.resetsInFlight().remove(row);
+                        resets.cancel(row);
                     }
                     replicator.reset(row);
                 });
@@ -265,7 +247,7 @@ final class AdminHooks {
                     session(exchange).continued(kind, subject.names.toString(), reason, deleted.keySet());
             deleted.forEach((row, before) -> {
                 request.replaced(command, row, before, emptyMap());
-                replicator.resetsInFlight().remove(row);
+                resets.cancel(row);
             });
             return response;
         }

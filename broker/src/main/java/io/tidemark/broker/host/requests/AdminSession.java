@@ -35,9 +35,6 @@ final class AdminSession {
     private final String address;
     private final LongSupplier nanoClock;
 
-    /** Whether the connection has sent a request with which RocketMQ's admin commands prepare their commits. */
-    private volatile boolean prepared;
-
     private volatile boolean consumer;
 
     /** The group whose progress was read last, or "". */
@@ -99,18 +96,9 @@ final class AdminSession {
         return consumer;
     }
 
-    void prepare() {
-        prepared = true;
-    }
-
-    boolean isPrepared() {
-        return prepared;
-    }
-
     /** Notes that the connection has read a group's progress, as a clone and the reset of a stopped group do first. */
     synchronized void inspected(String group, String response) {
         expire();
-        prepared = true;
         inspectedGroup = group;
         progress = response;
         activeNanos = nanoClock.getAsLong();

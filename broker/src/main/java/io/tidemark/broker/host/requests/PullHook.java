@@ -1,28 +1,45 @@
 package io.tidemark.broker.host.requests;
 
+import io.tidemark.broker.host.log.RocketMqLog;
+import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.host.remoting.StockProcessor;
+import io.tidemark.broker.host.resets.RocketMqConsumers;
 import io.tidemark.broker.survivor.Correction;
 import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.reset.Resets;
+import io.tidemark.broker.sync.reset.Sender;
+import io.tidemark.broker.sync.table.RowNames;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 
 /** The one wrapper of pulls. It reads a pull's fields once, and only while survivors or resets need them. Thread-safe. */
 public final class PullHook {
     static final int FLAG_COMMIT = 0x1;
+    private static final int FLAG_SUBSCRIPTION = 0x4;
+    private static final int FLAG_LITE_PULL = 0x10;
 
+    private final Replicator replicator;
+    private final Resets resets;
+    private final RocketMqConsumers consumers;
+    private final RocketMqLog log;
     private final @Nullable SurvivorHooks survivors;
-    private final ResetHooks resets;
 
-    public PullHook(@Nullable SurvivorHooks survivors, ResetHooks resets) {
+    public PullHook(
+            Replicator replicator, RocketMqConsumers consumers, RocketMqLog log, @Nullable SurvivorHooks survivors) {
+        this.replicator = replicator;
+        this.resets = replicator.resets();
+        this.consumers = consumers;
+        this.log = log;
         this.survivors = survivors;
-        this.resets = resets;
     }
 
-    public void install(BrokerController controller, Replicator replicator) {
+    public void install(BrokerController controller) {
         for (int code : new int[] {RequestCode.PULL_MESSAGE, RequestCode.LITE_PULL_MESSAGE}) {
             for (StockProcessor stock : StockProcessor.of(controller, code)) {
                 if (!stock.isFallback) {
@@ -34,8 +51,10 @@ public final class PullHook {
 
     private @Nullable RemotingCommand pull(Exchange exchange) throws Exception {
         SurvivorHooks watching = survivors == null || survivors.isIdle() ? null : survivors;
-        Position position = watching == null && resets.isIdle() ? null : exchange.position();
-        if (position == null) {
+        boolean isSeen = watching != null || !resets.isIdle();
+        Position position = isSeen || consumers.pulls.needsRequests ? exchange.position() : null;
+        // A lite topic has a queue of its own.
+        if (position == null || !exchange.field("liteTopic").isEmpty()) {
             return exchange.process();
         }
         long offset = exchange.number("queueOffset");
@@ -43,9 +62,43 @@ public final class PullHook {
         if (offset < 0 || flags < 0) {
             return exchange.process();
         }
-        Correction redirect = watching == null ? null : watching.correct(exchange, position, offset, flags);
-        return watching != null && redirect != null
-                ? watching.redirect(exchange, position, redirect)
-                : resets.pull(exchange, position, offset, flags);
+        String row = RowNames.of(position.topic, position.group);
+        if (isSeen) {
+            Sender sender = classify(exchange, position, offset, flags);
+            Correction correction = watching == null ? null : watching.correct(exchange, sender, position, offset, flags);
+            if (watching != null && correction != null) {
+                return watching.redirect(exchange, position, correction);
+            }
+            long target = resets.pull(sender, row, position.queueId, offset, Math.max(0, exchange.number("maxMsgNums")));
+            long commit = (flags & FLAG_COMMIT) == 0 ? -1 : exchange.number("commitOffset");
+            if (commit >= 0 && !resets.commit(sender, row, position.queueId, commit)) {
+                exchange.request.addExtField("sysFlag", Long.toString(flags & ~FLAG_COMMIT));
+            }
+            if (target != Resets.SERVE) {
+                return OffsetResponses.redirect(
+                        ResponseCode.PULL_OFFSET_MOVED,
+                        "the group was reset",
+                        target,
+                        log.start(position.topic, position.queueId),
+                        log.queueEnd(position.topic, position.queueId));
+            }
+        }
+        RemotingCommand response = exchange.process();
+        if (consumers.pulls.needsRequests) {
+            consumers.pulls.record(row, position.queueId, offset, response);
+        }
+        return response;
+    }
+
+    private Sender classify(Exchange exchange, Position position, long offset, long flags) {
+        Client client = consumers.client(exchange, position.group);
+        if ((flags & FLAG_LITE_PULL) != 0) {
+            return Sender.ofPull(
+                    client, Sender.Pull.LITE, ((ChannelConnection) client.link).lookUps.explain(position, offset));
+        }
+        Sender.Pull form = (flags & FLAG_SUBSCRIPTION) == 0
+                ? Sender.Pull.PLAIN
+                : (flags & FLAG_COMMIT) == 0 ? Sender.Pull.MANUAL : Sender.Pull.STANDALONE;
+        return Sender.ofPull(client, form, false);
     }
 }

@@ -1,12 +1,18 @@
 package io.tidemark.broker.host.requests;
 
+import java.util.concurrent.TimeUnit;
+import io.tidemark.broker.wire.AdminCommand;
+import io.tidemark.broker.survivor.LookUps;
+import io.tidemark.broker.host.remoting.ChannelConnection;
+import io.tidemark.broker.host.resets.RocketMqConsumers;
+import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.reset.Sender;
+import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.host.reports.Heartbeats;
-import io.tidemark.broker.host.resets.ConsumerResets;
 import io.tidemark.broker.lag.LagTracker;
-import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.table.CommitListener;
@@ -27,14 +33,17 @@ import org.jspecify.annotations.Nullable;
  * work, on their own executors. A wrapper that must wait returns no response, and writes the response later.
  */
 public final class RequestHooks {
+    /** Up to this age, a query that is about to be served waits again. That leaves the time for a load within a client's timeout. */
+    private static final long WAIT_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final BrokerController controller;
     private final Replicator replicator;
     private final LagTracker lag;
     private final Heartbeats heartbeats;
     private final BrokerOffsets offsets;
-    private final ConsumerResets resets;
-    private final ResetHooks sentResets;
+    private final RocketMqConsumers consumers;
+    private final Resets resets;
+    private final @Nullable SurvivorHooks survivors;
     private final AdminHooks admin;
 
     public RequestHooks(
@@ -43,16 +52,17 @@ public final class RequestHooks {
             LagTracker lag,
             Heartbeats heartbeats,
             BrokerOffsets offsets,
-            ConsumerResets resets,
-            ResetHooks sentResets) {
+            RocketMqConsumers consumers,
+            @Nullable SurvivorHooks survivors) {
         this.controller = controller;
         this.replicator = replicator;
         this.lag = lag;
         this.heartbeats = heartbeats;
         this.offsets = offsets;
-        this.resets = resets;
-        this.sentResets = sentResets;
-        this.admin = new AdminHooks(controller, replicator, offsets, sentResets);
+        this.consumers = consumers;
+        this.resets = replicator.resets();
+        this.survivors = survivors;
+        this.admin = new AdminHooks(controller, replicator, offsets, consumers);
     }
 
     /** Wraps the processors of both of the broker's ports. If it fails, it has wrapped none. */
@@ -83,10 +93,11 @@ public final class RequestHooks {
         handlers.put(RequestCode.POP_MESSAGE, this::pop);
         handlers.put(RequestCode.HEART_BEAT, this::heartbeat);
 
-        handlers.put(RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, admin::searchOffset);
-        handlers.put(RequestCode.GET_MAX_OFFSET, admin::lookUp);
+        handlers.put(RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, this::lookUp);
+        handlers.put(RequestCode.GET_MAX_OFFSET, this::lookUp);
+        handlers.put(RequestCode.GET_MIN_OFFSET, this::lookUp);
         handlers.put(RequestCode.GET_CONSUME_STATS, admin::consumeStats);
-        handlers.put(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
+        handlers.put(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, admin::reset);
         handlers.put(RequestCode.CLONE_GROUP_OFFSET, admin::cloneGroup);
         handlers.put(RequestCode.DELETE_SUBSCRIPTIONGROUP, admin::deleteGroups);
         handlers.put(RequestCode.DELETE_SUBSCRIPTION_GROUP_LIST, admin::deleteGroups);
@@ -101,17 +112,44 @@ public final class RequestHooks {
             return exchange.process();
         }
         AdminSession.of(exchange.connection.channel()).markAsConsumer();
-        if (!replicator.observes() && isConsumer(exchange)) {
-            replicator.resetsInFlight().awaitCommit(row, exchange.queueId());
+        Sender sender = Sender.ofQuery(client(exchange));
+        if (survivors != null) {
+            survivors.queried(exchange);
         }
+        long startNanos = System.nanoTime();
         Exchange.Handler serve = same -> {
-            resets.beforeQuery(offsets, row, exchange.queueId());
-            sentResets.queried(exchange, row, exchange.queueId());
             Long offset = replicator.offsetToServe(row, exchange.queueId());
+            resets.query(sender, row, exchange.queueId(), offset);
             return offset == null ? exchange.process() : OffsetResponses.offset(offset, null);
         };
-        DelayedRequest delayed = exchange.delayed(serve, same -> OffsetResponses.askAgain(exchange.request));
-        return replicator.delayQuery(row, exchange.queueId(), delayed) ? null : serve.handle(exchange);
+        Exchange.Handler reject = same -> OffsetResponses.askAgain(exchange.request);
+        // A slave can be promoted while the query is on its way back to the executor.
+        Exchange.Handler resume = same -> System.nanoTime() - startNanos < WAIT_AGAIN_NANOS
+                        && replicator.delay(exchange.delayed(serve, reject))
+                ? null
+                : serve.handle(exchange);
+        return replicator.delayQuery(row, exchange.queueId(), exchange.delayed(resume, reject))
+                ? null
+                : serve.handle(exchange);
+    }
+
+    /** Handles a request whose response is an offset of a queue. Seeks and the commands of admin tools begin with those. */
+    private @Nullable RemotingCommand lookUp(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        Object header = response != null && Exchange.succeeded(response) ? response.readCustomHeader() : null;
+        Long offset = (Long) Symbol.FOUND_OFFSET.call(header);
+        if (offset == null) {
+            return response;
+        }
+        ChannelConnection connection = ChannelConnection.of(controller, exchange.connection.channel());
+        LookUps lookUps = survivors == null ? connection.lookUps : survivors.lookUps(connection);
+        if (exchange.request.getCode() == RequestCode.GET_MIN_OFFSET) {
+            lookUps.askedForStart(exchange.field("topic"), (int) exchange.number("queueId"));
+        } else {
+            lookUps.found(exchange.field("topic"), (int) exchange.number("queueId"), offset);
+            admin.lookedUp(exchange, offset);
+        }
+        return response;
     }
 
     private @Nullable RemotingCommand pop(Exchange exchange) throws Exception {
@@ -127,7 +165,7 @@ public final class RequestHooks {
             replicator.beforePop(row);
             RemotingCommand response = exchange.process();
             // After the processing, because a group's first POP creates its row.
-            lag.popped(row, isConsumer(exchange) ? null : exchange.connection.channel()::isActive);
+            lag.popped(row, client(exchange).isRegistered() ? null : exchange.connection.channel()::isActive);
             lag.requested(row, exchange.queueId(), exchange.connection.channel());
             return response;
         };
@@ -154,38 +192,47 @@ public final class RequestHooks {
 
     private @Nullable RemotingCommand commit(Exchange exchange) throws Exception {
         String row = exchange.row();
-        if (row == null || !RowNames.isReplicated(row)) {
+        if (row == null) {
+            return exchange.process();
+        }
+        Client client = client(exchange);
+        boolean isOneway = exchange.request.isOnewayRPC();
+        AdminCommand command = Sender.mayBeTool(client, isOneway) && RowNames.isReplicated(row)
+                ? admin.commandOf(exchange, row)
+                : null;
+        Sender sender = Sender.ofCommit(client, isOneway, command != null);
+        if (survivors != null) {
+            survivors.correctCommit(exchange, sender);
+        }
+        if (!RowNames.isReplicated(row)) {
             return exchange.process();
         }
         int queueId = exchange.queueId();
-        boolean byTool = !exchange.request.isOnewayRPC() && !isConsumer(exchange);
-        if (!byTool && !sentResets.admitsCommit(exchange, row, queueId)) {
+        long offset = exchange.number("commitOffset");
+        if (offset >= 0 && !resets.commit(sender, row, queueId, offset)) {
             sawCommit(exchange, row, queueId);
-            return null;
+            return isOneway ? null : OffsetResponses.ignored();
         }
         replicator.beforeChange(row);
         long before = Rows.offset(offsets.rows(), row, queueId);
-        RemotingCommand response = admin.commit(exchange, row, queueId, before, byTool);
+        RemotingCommand response = admin.commit(exchange, sender, row, before, command);
         if (!Exchange.succeeded(response)) {
             return response;
         }
-        if (byTool) {
+        if (sender.isOutsider()) {
             lag.touch(row);
         } else {
             sawCommit(exchange, row, queueId);
         }
         boolean movedBack = Rows.offset(offsets.rows(), row, queueId) < before;
-        if (exchange.request.isOnewayRPC()) {
+        if (isOneway) {
             if (movedBack) {
                 replicator.movedBack(row);
             }
             replicator.committed(row, queueId, null);
             return response;
         }
-        resets.afterSynchronousCommit(row, queueId);
-
-        boolean byAdmin = byTool
-                && (movedBack || AdminSession.of(exchange.connection.channel()).isPrepared());
+        boolean byAdmin = sender.kind == Sender.Kind.TOOL && (movedBack || admin.isInCommand(exchange));
         if (movedBack || byAdmin) {
             replicator.reset(row);
         }
@@ -235,18 +282,7 @@ public final class RequestHooks {
         return response;
     }
 
-    private @Nullable RemotingCommand reset(Exchange exchange) throws Exception {
-        RemotingCommand response = admin.reset(exchange);
-        if (response != null && Exchange.succeeded(response)) {
-            resets.announce(
-                    RowNames.of(exchange.field("topic"), exchange.field("group")),
-                    AdminHooks.resetOffsets(response.getBody()));
-        }
-        return response;
-    }
-
-    private boolean isConsumer(Exchange exchange) {
-        return Exchange.consumers(controller, exchange.field("consumerGroup"))
-                .containsKey(exchange.connection.channel());
+    private Client client(Exchange exchange) {
+        return consumers.client(exchange, exchange.field("consumerGroup"));
     }
 }

@@ -1,9 +1,9 @@
 package io.tidemark.broker.host.requests;
 
-import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.survivor.LookUps;
+import io.tidemark.broker.sync.reset.Sender;
 import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
-import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.survivor.Connection;
 import io.tidemark.broker.survivor.Correction;
 import io.tidemark.broker.survivor.Position;
@@ -17,15 +17,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 
-/** Shows consumers' requests to {@link Survivors}, and carries out its corrections. These wrappers enclose the {@link RequestHooks}. */
+/** Shows consumers' requests to {@link Survivors}, and carries out its corrections. */
 public final class SurvivorHooks {
-
-    private static final int FLAG_SUBSCRIPTION = 0x4;
-    private static final int FLAG_LITE_PULL = 0x10;
 
     private static final long WAIT_MILLIS = 200;
 
@@ -50,24 +46,6 @@ public final class SurvivorHooks {
         this.survivors = new Survivors(host, saved, System::nanoTime);
     }
 
-    /** Wraps the processors. */
-    public void install() {
-
-        wrap(RequestCode.QUERY_CONSUMER_OFFSET, this::query);
-        wrap(RequestCode.UPDATE_CONSUMER_OFFSET, this::commit);
-        wrap(RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, this::lookUp);
-        wrap(RequestCode.GET_MAX_OFFSET, this::lookUp);
-        wrap(RequestCode.GET_MIN_OFFSET, this::lookUp);
-    }
-
-    private void wrap(int code, Exchange.Handler handler) {
-        Exchange.Handler unlessIdle = exchange -> survivors.isIdle() ? exchange.process() : handler.handle(exchange);
-        for (StockProcessor inner : StockProcessor.of(controller, code)) {
-
-            inner.wrap(Exchange.wrapper(inner, replicator, unlessIdle));
-        }
-    }
-
     /** Must be polled by one thread. */
     public void tick() {
         survivors.tick();
@@ -86,15 +64,10 @@ public final class SurvivorHooks {
 
     /** Corrects a pull's commit, and returns null if the pull may then be served. */
     @Nullable
-    Correction correct(Exchange exchange, Position position, long offset, long flags) {
-        // A lite topic has a queue of its own.
-        if (!exchange.field("liteTopic").isEmpty()) {
-            return null;
-        }
+    Correction correct(Exchange exchange, Sender sender, Position position, long offset, long flags) {
         long commit =
                 (flags & PullHook.FLAG_COMMIT) == 0 ? Pull.NO_COMMIT : Math.max(0, exchange.number("commitOffset"));
-        boolean isStandalone = (flags & (FLAG_SUBSCRIPTION | FLAG_LITE_PULL)) == FLAG_SUBSCRIPTION;
-        Correction correction = survivors.pull(connection(exchange), position, new Pull(offset, commit, isStandalone));
+        Correction correction = survivors.pull(connection(exchange), position, new Pull(offset, commit, sender.isStandalone()));
         if (correction == null || correction.action != Correction.Action.SERVE) {
             return correction;
         }
@@ -130,38 +103,28 @@ public final class SurvivorHooks {
         return waits ? null : response;
     }
 
-    private @Nullable RemotingCommand query(Exchange exchange) throws Exception {
-        Position position = exchange.position();
+    void queried(Exchange exchange) {
+        Position position = isIdle() ? null : exchange.position();
         if (position != null) {
             survivors.queried(connection(exchange), position);
         }
-        return exchange.process();
     }
 
-    private @Nullable RemotingCommand commit(Exchange exchange) throws Exception {
-        Position position = exchange.position();
+    /** Lowers a survivor's commit in the request. */
+    void correctCommit(Exchange exchange, Sender sender) {
+        Position position = isIdle() ? null : exchange.position();
         long offset = exchange.number("commitOffset");
         if (position != null && offset >= 0) {
-            long stored = survivors.commit(connection(exchange), position, offset, !exchange.request.isOnewayRPC());
+            long stored = survivors.commit(connection(exchange), position, offset, sender.isOutsider());
             if (stored != offset) {
                 exchange.request.addExtField("commitOffset", Long.toString(stored));
             }
         }
-        return exchange.process();
     }
 
-    private @Nullable RemotingCommand lookUp(Exchange exchange) throws Exception {
-        RemotingCommand response = exchange.process();
-        Object header = response != null && Exchange.succeeded(response) ? response.readCustomHeader() : null;
-        Object offset = Symbol.FOUND_OFFSET.call(header);
-        String topic = exchange.field("topic");
-        int queueId = (int) exchange.number("queueId");
-        if (offset != null && exchange.request.getCode() == RequestCode.GET_MIN_OFFSET) {
-            survivors.lookUps(connection(exchange)).askedForStart(topic, queueId);
-        } else if (offset != null) {
-            survivors.lookUps(connection(exchange)).found(topic, queueId, (Long) offset);
-        }
-        return response;
+    /** Returns where to report a connection's look-ups. */
+    LookUps lookUps(Connection connection) {
+        return survivors.lookUps(connection);
     }
 
     private Connection connection(Exchange exchange) {

@@ -1,4 +1,4 @@
-/** Makes running consumers follow a reset. Internal. */
+/** RocketMQ's ways to move running consumers. Internal. */
 @NullMarked
 package io.tidemark.broker.host.resets;
 

@@ -120,7 +120,6 @@ final class Attachment {
             if (environment.nanos() - prunedNanos >= SECOND_NANOS) {
                 prunedNanos = environment.nanos();
                 served.prune();
-                inbox.resetsInFlight.expire();
             }
             long pauseMillis = phase.step();
             delays.report();
@@ -136,6 +135,10 @@ final class Attachment {
 
     void finish(boolean flush) {
         phase.finish(flush);
+        if (!flush) {
+            // The term's last step may have applied a reset after the role had changed.
+            inbox.resets.cancelHeld();
+        }
     }
 
     private long retryLater(String cause) {
@@ -167,6 +170,7 @@ final class Attachment {
     private Origin mergeAgain() {
         forecast.published(null);
         store.touched.restart();
+        inbox.resets.early.restart();
         branch();
         store.mark.advance();
         Origin origin = new Origin(store, store.log.end(), this::branch);
@@ -285,6 +289,7 @@ final class Attachment {
                 store.broker.catalog().restoreTopics(stored.rows.keySet(), evidence.lineage.topicDeletedPosition);
             }
             store.touched.stop();
+            inbox.resets.early.stop();
             store.avoided.stopWaiting();
             inbox.overruleAdmins(stored.unseen.values());
             preloader.merged(merge.report.outdated);

@@ -1,9 +1,9 @@
 package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.table.TableCopy;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,17 +11,18 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Carries resets made in Tidemark to the broker. Tidemark holds a reset position until the plug-in writes that position
- * again, and the plug-in does so only after a consumer has picked up the new offset. A reset therefore survives a crash
- * of the broker. Not thread-safe.
+ * Passes the resets that Tidemark holds to {@link Resets}, and keeps their positions out of all writes, which would release them, for as long
+ * as that needs the hold. Not thread-safe.
  */
 final class HeldPositions {
     private final BrokerOffsets offsets;
+    private final Resets resets;
     private final TableCopy copy;
     private final boolean isLoad;
 
-    HeldPositions(BrokerOffsets offsets, TableCopy copy, boolean isLoad) {
+    HeldPositions(BrokerOffsets offsets, Resets resets, TableCopy copy, boolean isLoad) {
         this.offsets = offsets;
+        this.resets = resets;
         this.copy = copy;
         this.isLoad = isLoad;
     }
@@ -31,13 +32,18 @@ final class HeldPositions {
      * the end of its queue is written at once, because the next master would lower it to a later end.
      */
     void reset(String row, Map<Integer, Long> positions) {
-        if (!positions.isEmpty()) {
-            offsets.reset(row, positions, isLoad);
-            copy.held().computeIfAbsent(row, name -> new HashSet<>()).addAll(positions.keySet());
-            List<Integer> lowered = new ArrayList<>(positions.keySet());
-            lowered.removeIf(queueId -> Objects.equals(positions.get(queueId), copy.get(row, queueId)));
-            copy.resend(row, lowered);
+        if (positions.isEmpty()) {
+            return;
         }
+        if (isLoad) {
+            resets.load(row, positions);
+        } else {
+            resets.apply(row, positions);
+        }
+        copy.held().computeIfAbsent(row, name -> new HashSet<>()).addAll(positions.keySet());
+        List<Integer> lowered = new ArrayList<>(positions.keySet());
+        lowered.removeIf(queueId -> Objects.equals(positions.get(queueId), copy.get(row, queueId)));
+        copy.resend(row, lowered);
     }
 
     /**
@@ -47,24 +53,21 @@ final class HeldPositions {
     void replace(String row, Map<Integer, Long> positions) {
         Map<Integer, Long> live = offsets.rows().get(row);
         if (live != null && !positions.keySet().containsAll(live.keySet())) {
+            resets.cancel(row);
             offsets.remove(row);
         }
         reset(row, positions);
     }
 
-    /** Schedules the positions that consumers have picked up for writing, and returns the names of their rows. */
-    List<String> releasePickedUp() {
+    /** Schedules the positions that need no hold any more for writing, and returns the names of their rows. */
+    List<String> release() {
         List<String> released = new ArrayList<>();
         copy.held().forEach((row, queueIds) -> {
-            if (!offsets.rows().containsKey(row)) {
-                // The topic or group was deleted, and the reset must not apply to a new one of the same name.
-                queueIds.forEach(queueId -> offsets.cancelReset(row, queueId));
-            }
-            List<Integer> pickedUp = new ArrayList<>(queueIds);
-            pickedUp.removeIf(queueId -> offsets.isResetPending(row, queueId));
-            if (!pickedUp.isEmpty()) {
-                pickedUp.forEach(queueIds::remove);
-                copy.resend(row, pickedUp);
+            List<Integer> ended = new ArrayList<>(queueIds);
+            ended.removeIf(queueId -> resets.isHeld(row, queueId));
+            if (!ended.isEmpty()) {
+                ended.forEach(queueIds::remove);
+                copy.resend(row, ended);
                 released.add(row);
             }
         });
@@ -72,19 +75,10 @@ final class HeldPositions {
         return released;
     }
 
-    /** Cancels the pending resets of some positions, which have since been set to other values. */
-    void cancel(String row, Collection<Integer> queueIds) {
-        Set<Integer> held = copy.held().getOrDefault(row, new HashSet<>());
-        for (int queueId : queueIds) {
-            if (held.remove(queueId)) {
-                offsets.cancelReset(row, queueId);
-            }
+    /** Cancels the reset of a position that Tidemark no longer holds, because it has been set to another value. */
+    void cancel(String row, int queueId) {
+        if (copy.held().getOrDefault(row, new HashSet<>()).remove(queueId)) {
+            resets.cancel(row, queueId);
         }
-    }
-
-    /** Cancels all pending resets. Tidemark still holds them for the next master. */
-    void cancelAll() {
-        copy.held().forEach((row, queueIds) -> queueIds.forEach(queueId -> offsets.cancelReset(row, queueId)));
-        copy.held().clear();
     }
 }

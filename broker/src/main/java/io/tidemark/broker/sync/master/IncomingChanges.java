@@ -119,7 +119,6 @@ final class IncomingChanges {
         SortedMap<Integer, Long> ownChanges = Rows.positions(unsent);
         Map<Integer, Long> live = store.offsets.rows().get(name);
         Map<Integer, Long> resets = new TreeMap<>();
-        held.cancel(name, stored.keySet());
         for (int i = 0; i < change.size(); i++) {
             int queueId = change.queueId(i);
             Long own = live == null ? null : live.get(queueId);
@@ -127,7 +126,11 @@ final class IncomingChanges {
             if (change.held(i)) {
                 resets.put(queueId, clamp(name, queueId, change.offset(i)));
                 ownChanges.remove(queueId);
-            } else if (!movedHere) {
+                continue;
+            }
+            held.cancel(name, queueId);
+            if (!movedHere) {
+                inbox.resets.cancel(name, queueId);
                 if (own != null && change.offset(i) < own) {
                     store.mark.rewindListener().accept(name);
                 }

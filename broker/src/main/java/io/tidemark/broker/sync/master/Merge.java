@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.master;
 
+import io.tidemark.broker.sync.reset.EarlyRequests;
 import io.tidemark.broker.sync.decision.Comparison;
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Descent;
@@ -78,7 +79,7 @@ final class Merge {
                 : Math.min(Math.max(origin.state.appliedRevision, evidence.lineage.appliedRevision), stored.revision);
         this.moved = origin.table.changes();
         this.copy = new TableCopy(store.offsets);
-        this.held = new HeldPositions(store.offsets, copy, /* isLoad= */ true);
+        this.held = new HeldPositions(store.offsets, inbox.resets, copy, /* isLoad= */ true);
     }
 
     /** Changes the broker's table, and returns a copy of it whose next comparison reports all that Tidemark must still get. */
@@ -175,6 +176,7 @@ final class Merge {
             Map<Integer, Long> positions = Rows.positions(row);
             positions.replaceAll((queueId, offset) -> target(name, queueId, offset, true, null));
             served.removeRow(name);
+            inbox.resets.cancel(name);
             held.replace(name, positions);
         } else {
             report.includesStored = false;
@@ -198,16 +200,22 @@ final class Merge {
 
     /** Returns the offset at which the broker applies a held reset, or null. */
     private @Nullable Long mergeReset(String name, int queueId, long offset, boolean isUnseen, boolean accepts) {
-        Long own = store.ownOffset(name, queueId);
+        Long current = store.ownOffset(name, queueId);
+        boolean isMoved = isMoved(name, queueId);
+        // A consumer that has outlived its master may have committed the offset in its memory. That is no move from the reset.
+        EarlyRequests.OwnCommits commits =
+                store.touched.wasReset(name) ? null : inbox.resets.early.ownCommits(name, queueId);
+        boolean ignoresCommits = commits != null && commits.leaveRoomFor(offset, current);
+        Long own = commits != null && ignoresCommits ? commits.before : current;
         // A reset at this broker is later than one that an earlier master received.
-        boolean wasServed = Objects.equals(origin.table.get(name, queueId), offset)
+        boolean wasServed = Objects.equals(ignoresCommits ? own : origin.table.get(name, queueId), offset)
                 || comparison.hasServedReset(name, queueId)
                 || wasResetHere(name, queueId);
         Decision decision = Decision.of(comparison
                 .facts(name, queueId, own, offset, false)
                 .provenTo(target(name, queueId, offset, isUnseen, own))
                 .with(Fact.UNPROVEN, !store.log.contains(RowNames.topic(name), queueId, offset, origin.logEnd))
-                .with(Fact.MOVED, isMoved(name, queueId))
+                .with(Fact.MOVED, ignoresCommits ? Rows.changes(origin.unsent.get(name), queueId) : isMoved)
                 .with(Fact.HELD, true)
                 .with(Fact.ACCEPTED, accepts)
                 .with(Fact.UNSEEN, isUnseen)
@@ -215,6 +223,9 @@ final class Merge {
                 .with(Fact.RETRY, origin.isRetry)
                 .with(Fact.OVERFLOWED, stored.overflowed));
         Long target = decision.offset();
+        if (target == null || isUnseen) {
+            inbox.resets.cancelHeld(name, queueId);
+        }
         if (target != null) {
             served.remove(name, queueId);
         } else {
@@ -229,7 +240,7 @@ final class Merge {
         if (target != null && !target.equals(own)) {
             descent.addTakenReset(name);
         }
-        report.addReset(decision, own);
+        report.addReset(decision, current, commits != null && commits.haveOverwritten(offset));
         return target;
     }
 
@@ -258,7 +269,7 @@ final class Merge {
                 .with(Fact.UNSEEN, isUnseen));
         Long taken = decision.isTaken() ? decision.offset() : releasedReset(name, queueId, own, offset);
         if (taken != null) {
-
+            inbox.resets.cancel(name, queueId);
             served.take(name, queueId, taken);
         }
         boolean isBehind = decision.difference == Difference.BEHIND;

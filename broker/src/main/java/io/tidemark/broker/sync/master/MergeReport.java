@@ -78,7 +78,8 @@ final class MergeReport {
                 decision.isTaken() || decision.difference == Difference.AHEAD || decision.facts.has(Fact.BLANK);
     }
 
-    void addReset(Decision decision, @Nullable Long own) {
+    /** @param wasOverwritten whether a consumer that had missed the reset has replaced it in the broker's table */
+    void addReset(Decision decision, @Nullable Long own, boolean wasOverwritten) {
         Facts facts = decision.facts;
         countRewind(decision, own);
         if (!decision.isTaken()) {
@@ -87,7 +88,7 @@ final class MergeReport {
                     || evidence.own.appliedRevision >= evidence.lineage.appliedRevision;
             includesStored &= followed;
             // Without a claim, Tidemark has not recorded whether any master saw the reset.
-            boolean mayBeLost = evidence.claim.mark == 0 || facts.has(Fact.RETRY) || !followed;
+            boolean mayBeLost = evidence.claim.mark == 0 || facts.has(Fact.RETRY) || !followed || wasOverwritten;
             droppedChanges += mayBeLost && !facts.has(Fact.UNSEEN) ? 1 : 0;
         }
     }

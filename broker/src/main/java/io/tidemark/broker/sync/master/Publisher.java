@@ -156,11 +156,11 @@ final class Publisher {
         this.claim = stored.claim;
         this.token = stored.claim.token;
         this.copy = copy;
-        this.held = new HeldPositions(context.store.offsets, copy, /* isLoad= */ false);
+        this.held = new HeldPositions(context.store.offsets, context.inbox.resets, copy, /* isLoad= */ false);
         this.incoming = new IncomingChanges(context.store, context.inbox, context.control, context.notices, copy, held);
         this.skipped = new SkippedPositions(context.logger, context.notices);
         this.adminWrites = new AdminWrites(context.inbox, context.logger, copy, stored.claim);
-        copy.follow(context.inbox.resetsInFlight);
+        copy.readThrough(context.inbox.resets::read);
         copy.onRewind(context.store.mark.rewindListener());
         this.appliedRevision = stored.revision;
         this.sequence = sequence;
@@ -235,7 +235,7 @@ final class Publisher {
 
     /** Ends publishing, and returns the changes that were not sent, by row name. */
     Map<String, Row> stop() {
-        held.cancelAll();
+        copy.held().clear();
         if (batch != null) {
             batch.rows.values().forEach(copy::markUnsent);
             batch.waiters.forEach(waiter -> waiter.fail("the broker is not attached to Tidemark"));
@@ -374,7 +374,7 @@ final class Publisher {
             fullScanNanos = full ? now : fullScanNanos;
             activeRows.values().removeIf(changedNanos -> now - changedNanos > ACTIVE_NANOS);
             names.addAll(activeRows.keySet());
-            names.addAll(held.releasePickedUp());
+            names.addAll(held.release());
         }
         if (full) {
             lineage.beforeFullScan();

@@ -25,6 +25,8 @@ public interface Broker {
 
     MessageLog log();
 
+    Consumers consumers();
+
     default Catalog catalog() {
         return new Catalog() {};
     }

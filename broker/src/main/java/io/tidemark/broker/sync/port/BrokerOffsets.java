@@ -36,21 +36,8 @@ public interface BrokerOffsets {
     /** Returns the names of the rows that RocketMQ has copied from another broker since the last call. */
     Set<String> takeCopied();
 
-    /** Removes a row and its pending resets. */
+    /** Removes a row, and the resets that RocketMQ has assigned in it. */
     void remove(String row);
-
-    /**
-     * Sets offsets, and makes the group's running consumers continue from them.
-     *
-     * @param isLoad whether the reset is part of a load, for which starting consumers may be waiting
-     */
-    void reset(String row, Map<Integer, Long> offsets, boolean isLoad);
-
-    /** Whether the position was {@linkplain #reset reset}, and no consumer has picked up the new offset yet. */
-    boolean isResetPending(String row, int queueId);
-
-    /** Forgets a reset that no consumer has picked up yet. */
-    void cancelReset(String row, int queueId);
 
     /** Writes the table to the broker's disk now. */
     void persist();

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,6 +44,7 @@ final class SlaveQueries {
     private final Notices notices;
     private final Standby standby;
     private final ServedOffsets served;
+    private final ServedResets resets;
     private final BlockingQueue<Query> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
 
     /**
@@ -80,11 +80,12 @@ final class SlaveQueries {
         Claim read() throws IOException;
     }
 
-    SlaveQueries(OwnStore store, Notices notices, Standby standby, ServedOffsets served) {
+    SlaveQueries(OwnStore store, Notices notices, Standby standby, ServedOffsets served, ServedResets resets) {
         this.store = store;
         this.notices = notices;
         this.standby = standby;
         this.served = served;
+        this.resets = resets;
     }
 
     /** Returns false, and does not run {@code done}, if the query need not or cannot wait for Tidemark. */
@@ -143,15 +144,15 @@ final class SlaveQueries {
         boolean isHeld = Rows.isHeld(row, query.queueId);
         Long taken = null;
         synchronized (standby) {
-            // A slave cannot release a reset, so the next master would repeat whatever a consumer replays here.
+            // A slave cannot release a reset that no master has received, so it serves only one that it has copied.
             if (stored != null && evidence.log != Evidence.Log.UNCLAIMED && (own == null || !isHeld)) {
                 Facts facts =
                         new Comparison(evidence, standby.witness).facts(query.row, query.queueId, own, stored, false);
                 Long proven = evidence.provenOffset(query.row, query.queueId, stored, standby.provenEnd(evidence));
                 taken = Decision.of(facts.provenTo(proven)).offset();
             }
-            if (isHeld && Objects.equals(stored, taken == null ? own : taken)) {
-                standby.witness.servedReset(query.row, query.queueId, evidence.lineage);
+            if (isHeld && stored != null && stored.equals(taken == null ? own : taken)) {
+                resets.offer(query.row, query.queueId, stored, evidence.lineage);
             }
         }
         if (taken != null) {

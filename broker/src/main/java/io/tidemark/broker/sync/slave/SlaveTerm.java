@@ -49,6 +49,7 @@ public final class SlaveTerm extends Term {
     private final Standby standby;
     private final Follower follower;
     private final SlaveQueries queries;
+    private final ServedResets resets;
 
     /** The commits that have not been passed on: row name to queue id to offset. */
     private final Map<String, SortedMap<Integer, Long>> commits = new HashMap<>();
@@ -74,10 +75,12 @@ public final class SlaveTerm extends Term {
         this.skipped = new SkippedPositions(context.logger, context.notices);
         this.standby = new Standby(context.store, context.environment, earlier == null ? null : earlier.state());
         this.follower = new Follower(context.environment, context.connect(), standby);
-        this.queries = new SlaveQueries(context.store, context.notices, standby, served);
+        this.resets = new ServedResets(standby, context.inbox.commits);
+        this.queries = new SlaveQueries(context.store, context.notices, standby, served, resets);
         this.copies = new MasterCopies(context.store, context.control, context.environment, context.logger, standby);
         this.checkedNanos = context.environment.nanos();
         context.store.record.setSlave();
+        context.inbox.resets.early.setSlave(resets);
     }
 
     @Override
@@ -245,10 +248,12 @@ public final class SlaveTerm extends Term {
 
             // Passing these on could undo a reset that the master has made since.
             commits.clear();
+            resets.clear();
             failWaiters("this broker is a slave, and its master is alive; commit on the master");
         }
         if (written && current.token != Objects.requireNonNull(before).token) {
             queries.masterReturned();
+            context.inbox.resets.early.restart();
         }
         return current;
     }
@@ -259,12 +264,12 @@ public final class SlaveTerm extends Term {
         return current;
     }
 
-    private void passCommits(Claim current) throws IOException {
+    private void passCommits(Claim polled) throws IOException {
 
         if (commits.isEmpty() && waiters.isEmpty()) {
             return;
         }
-        Evidence evidence = context.store.evidence(current);
+        Evidence evidence = context.store.evidence(polled);
         commits.keySet().removeIf(row -> !queries.mayPassOn(row, evidence.lineage));
         StoredState proven = standby.state();
         if (evidence.log == Evidence.Log.SHORT
@@ -284,6 +289,12 @@ public final class SlaveTerm extends Term {
         long provenEnd = standby.provenEnd(evidence);
         commits.forEach((row, positions) -> positions.replaceAll(
                 (queueId, offset) -> context.store.log.clamp(RowNames.topic(row), queueId, offset, provenEnd)));
+        Claim current = polled;
+        while (resets.release(tidemark, current, commits.keySet())) {
+            // The next poll must not take this write for the master's.
+            current = current.afterWrite();
+            claim = current;
+        }
         List<Row> rows = new ArrayList<>();
         commits.forEach((row, positions) -> rows.add(Rows.of(row, false, positions)));
         while (!rows.isEmpty()) {
@@ -339,6 +350,7 @@ public final class SlaveTerm extends Term {
 
     @Override
     public void abort() {
+        context.inbox.resets.early.setSlave(null);
         // The next term reads the table's trust at once.
         copies.close();
         standby.close();

@@ -139,9 +139,9 @@ public final class TableCopy {
         return true;
     }
 
-    /** Makes comparisons ignore the old offsets that consumers commit while a skip is on its way to them. */
-    public void follow(ResetsInFlight resets) {
-        reader = resets::read;
+    /** Makes comparisons read the broker's rows through a function, which gets a row's name and its live content. */
+    public void readThrough(BiFunction<String, @Nullable Map<Integer, Long>, SortedMap<Integer, Long>> next) {
+        reader = next;
     }
 
     /** Makes each comparison report the rows in which an offset has moved back or is gone. */

@@ -1,12 +1,13 @@
 package io.tidemark.broker.sync.term;
 
+import io.tidemark.broker.sync.port.Broker;
+import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.Commits;
-import io.tidemark.broker.sync.table.ResetsInFlight;
 import io.tidemark.broker.sync.table.RetainedRows;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
@@ -23,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Inbox {
     public final Commits commits = new Commits();
     public final AdminChanges adminChanges;
-    public final ResetsInFlight resetsInFlight;
+    public final Resets resets;
     public final RetainedRows retained = new RetainedRows();
 
     /** The topics that were deleted since Tidemark's changes were last read. A reset among those would skip a new topic's messages. */
@@ -32,11 +33,11 @@ public final class Inbox {
     private final Control control;
     private final Notices notices;
 
-    Inbox(Control control, Environment environment, Notices notices, PluginLog logger) {
+    Inbox(Broker broker, Control control, Environment environment, Notices notices, PluginLog logger) {
         this.control = control;
         this.notices = notices;
         this.adminChanges = new AdminChanges(logger, environment::nanos);
-        this.resetsInFlight = new ResetsInFlight(environment::nanos);
+        this.resets = new Resets(broker, !control.changesOffsets, adminChanges, environment, logger);
     }
 
     /** Whether the broker may follow a change that was made in Tidemark. */
@@ -49,10 +50,9 @@ public final class Inbox {
         if (!control.changesOffsets) {
             return;
         }
-        changes.forEach(resetsInFlight::overrule);
-        Map<String, Row> resets = new HashMap<>();
-        changes.stream().filter(Rows::isReset).forEach(change -> resets.put(change.key(), change));
-        SortedSet<String> rows = resets.isEmpty() ? Collections.emptySortedSet() : adminChanges.overrule(resets);
+        Map<String, Row> later = new HashMap<>();
+        changes.stream().filter(Rows::isReset).forEach(change -> later.put(change.key(), change));
+        SortedSet<String> rows = later.isEmpty() ? Collections.emptySortedSet() : adminChanges.overrule(later);
         if (!rows.isEmpty()) {
             notices.raise(Notice.OVERRULED, "rows=" + rows.size() + " first=" + rows.first());
         }

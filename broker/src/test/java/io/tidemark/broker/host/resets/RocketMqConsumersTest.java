@@ -10,9 +10,9 @@ import org.apache.rocketmq.remoting.protocol.body.ResetOffsetBody;
 import org.apache.rocketmq.remoting.protocol.body.ResetOffsetBodyForC;
 import org.junit.jupiter.api.Test;
 
-class ClientSideResetsTest {
+class RocketMqConsumersTest {
     private static byte[] body(LanguageCode language) {
-        return ClientSideResets.request("orders@billing", "broker-a", Map.of(0, 5L, 3, 7L), language)
+        return RocketMqConsumers.request("orders@billing", "broker-a", Map.of(0, 5L, 3, 7L), language == LanguageCode.CPP)
                 .getBody();
     }
 
