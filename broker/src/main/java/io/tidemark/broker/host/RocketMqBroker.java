@@ -1,6 +1,5 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.host.resets.RocketMqConsumers;
 import io.tidemark.broker.host.catalog.RocketMqCatalog;
 import io.tidemark.broker.host.log.LogBeforeFiles;
 import io.tidemark.broker.host.log.RocketMqLog;
@@ -20,6 +19,7 @@ import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.replication.DledgerReplication;
 import io.tidemark.broker.host.replication.HaReplication;
 import io.tidemark.broker.host.replication.Rejoin;
+import io.tidemark.broker.host.resets.RocketMqConsumers;
 import io.tidemark.broker.replica.Replication;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;

@@ -1,7 +1,7 @@
 package io.tidemark.broker.lag;
 
-import io.tidemark.broker.sync.reset.ResetStatus;
 import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.reset.ResetStatus;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueReport;
@@ -168,11 +168,7 @@ public final class LagTracker {
         lagging.forEach(row -> row.addTo(report, now, wall));
         addFiltersTo(report);
         Stream.concat(lagging.stream(), withoutLag.stream())
-                .forEach(row -> row.addCausesTo(
-                        report,
-                        subscriptions(row),
-                        cause(row, now, hasProxy),
-                        now));
+                .forEach(row -> row.addCausesTo(report, subscriptions(row), cause(row, now, hasProxy), now));
         groups.values().forEach(group -> group.addTo(report, queues, now, wall));
         lagging.forEach(row -> row.addDetailsTo(report));
         withoutLag.forEach(row -> row.addDetailsTo(report));

@@ -1,7 +1,5 @@
 package io.tidemark.broker.lag;
 
-import java.util.Objects;
-import java.util.Collections;
 import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.reset.ResetStatus;
 import io.tidemark.broker.sync.table.RowNames;
@@ -10,10 +8,12 @@ import io.tidemark.broker.wire.QueueClient;
 import io.tidemark.broker.wire.QueueReport;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -69,8 +69,7 @@ public final class Survivors {
      */
     public long commit(Connection connection, Position position, long offset, boolean isOutsider) {
         WatchedPosition watched = watched(position);
-        long stored =
-                watched == null ? offset : watched.commit(connection, offset, isOutsider, nanoClock.getAsLong());
+        long stored = watched == null ? offset : watched.commit(connection, offset, isOutsider, nanoClock.getAsLong());
         return saved.observes ? offset : stored;
     }
 

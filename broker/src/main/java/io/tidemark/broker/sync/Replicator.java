@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync;
 
-import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.journal.StandbyJournal;
@@ -15,6 +14,7 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Status;
+import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.slave.SlaveTerm;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.CommitListener;

@@ -72,7 +72,18 @@ public final class Claim {
     /** Returns the claim as a write with the next sequence number leaves it, if that changes nothing else. */
     public Claim afterWrite() {
         return new Claim(
-                token, epoch, session, sequence + 1, idleMillis, mark, markEpoch, logPosition, skipped, owner, acting, lineage);
+                token,
+                epoch,
+                session,
+                sequence + 1,
+                idleMillis,
+                mark,
+                markEpoch,
+                logPosition,
+                skipped,
+                owner,
+                acting,
+                lineage);
     }
 
     /** Returns the claim as a write with this lineage and log position leaves it. */

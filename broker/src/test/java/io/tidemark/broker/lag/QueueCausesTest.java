@@ -2,7 +2,6 @@ package io.tidemark.broker.lag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import io.tidemark.broker.sync.FakeConsumers;
 import io.tidemark.broker.sync.reset.ResetStatus;
 import io.tidemark.broker.wire.QueueCause;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The causes that a broker reports, as the nodes decode them. Every queue ends at 10. */

@@ -1,13 +1,12 @@
 package io.tidemark.broker.simulation;
 
-import org.jspecify.annotations.Nullable;
-import io.tidemark.broker.sync.reset.Sender;
-import io.tidemark.broker.sync.reset.Resets;
-import io.tidemark.broker.sync.port.Client;
-import io.tidemark.broker.sync.FakeConsumers;
 import io.tidemark.broker.sync.DelayedRequest;
+import io.tidemark.broker.sync.FakeConsumers;
 import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.DelayLevels;
+import io.tidemark.broker.sync.reset.Resets;
+import io.tidemark.broker.sync.reset.Sender;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.CommitListener;
 import io.tidemark.broker.sync.table.RowNames;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The producers, consumers and admin tools of a simulation. Each request takes the plug-in's path through the broker. */
 final class Clients {

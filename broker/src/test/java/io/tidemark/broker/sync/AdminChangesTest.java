@@ -2,8 +2,8 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.wire.AdminCommand;
 import java.util.Map;

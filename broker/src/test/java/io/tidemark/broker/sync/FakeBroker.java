@@ -1,9 +1,9 @@
 package io.tidemark.broker.sync;
 
-import io.tidemark.broker.sync.port.Consumers;
 import io.tidemark.broker.sync.lineage.TableMark;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.port.Consumers;
 import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Mode;

@@ -134,7 +134,9 @@ public final class StockOffsetTable implements BrokerOffsets {
         checkChange(row);
         Map<Integer, Long> removed = table.remove(row);
         if (removed != null) {
-            removed.keySet().forEach(queueId -> Symbol.ERASE_RESET.call(manager, RowNames.topic(row), RowNames.group(row), queueId));
+            removed.keySet()
+                    .forEach(queueId ->
+                            Symbol.ERASE_RESET.call(manager, RowNames.topic(row), RowNames.group(row), queueId));
             Symbol.REMOVE_STORED_ROW.call(manager, row);
         }
     }

@@ -1,13 +1,13 @@
 package io.tidemark.broker.host.remoting;
 
-import java.util.Objects;
-import io.tidemark.broker.sync.port.Client;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
 import io.tidemark.broker.survivor.Connection;
+import io.tidemark.broker.sync.port.Client;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Objects;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.tidemark.broker.host.reports;
 
-import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.netty.channel.Channel;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.offsets.PullOffsets;
 import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.lag.Filter;
 import io.tidemark.broker.lag.Queues;
@@ -185,7 +185,8 @@ public final class RocketMqQueues implements Queues {
     public QueueClient client(String group, Object connection) {
         ClientChannelInfo consumer = connections(group).get((Channel) connection);
         return new QueueClient(
-                consumer == null ? "" : Objects.toString(consumer.getClientId(), ""), ChannelConnection.addressOf((Channel) connection));
+                consumer == null ? "" : Objects.toString(consumer.getClientId(), ""),
+                ChannelConnection.addressOf((Channel) connection));
     }
 
     @Override

@@ -2,11 +2,11 @@ package io.tidemark.broker.host.requests;
 
 import static java.util.Collections.singleton;
 
-import java.util.Arrays;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.AdminCommand;
 import io.tidemark.broker.wire.AdminCommand.Kind;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Collections.emptyMap;
 import static java.util.Collections.singletonMap;
 
-import io.tidemark.broker.sync.reset.Sender;
-import io.tidemark.broker.host.resets.RocketMqConsumers;
-import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.host.remoting.Exchange;
+import io.tidemark.broker.host.resets.RocketMqConsumers;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.reset.Resets;
+import io.tidemark.broker.sync.reset.Sender;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.AdminCommand;

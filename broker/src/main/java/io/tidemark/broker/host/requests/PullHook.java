@@ -65,11 +65,13 @@ public final class PullHook {
         String row = RowNames.of(position.topic, position.group);
         if (isSeen) {
             Sender sender = classify(exchange, position, offset, flags);
-            Correction correction = watching == null ? null : watching.correct(exchange, sender, position, offset, flags);
+            Correction correction =
+                    watching == null ? null : watching.correct(exchange, sender, position, offset, flags);
             if (watching != null && correction != null) {
                 return watching.redirect(exchange, position, correction);
             }
-            long target = resets.pull(sender, row, position.queueId, offset, Math.max(0, exchange.number("maxMsgNums")));
+            long target =
+                    resets.pull(sender, row, position.queueId, offset, Math.max(0, exchange.number("maxMsgNums")));
             long commit = (flags & FLAG_COMMIT) == 0 ? -1 : exchange.number("commitOffset");
             if (commit >= 0 && !resets.commit(sender, row, position.queueId, commit)) {
                 exchange.request.addExtField("sysFlag", Long.toString(flags & ~FLAG_COMMIT));

@@ -1,27 +1,27 @@
 package io.tidemark.broker.host.requests;
 
-import java.util.concurrent.TimeUnit;
-import io.tidemark.broker.wire.AdminCommand;
-import io.tidemark.broker.survivor.LookUps;
-import io.tidemark.broker.host.remoting.ChannelConnection;
-import io.tidemark.broker.host.resets.RocketMqConsumers;
-import io.tidemark.broker.sync.port.Client;
-import io.tidemark.broker.sync.reset.Sender;
-import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.host.release.Symbol;
+import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.host.reports.Heartbeats;
+import io.tidemark.broker.host.resets.RocketMqConsumers;
 import io.tidemark.broker.lag.LagTracker;
+import io.tidemark.broker.survivor.LookUps;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.reset.Resets;
+import io.tidemark.broker.sync.reset.Sender;
 import io.tidemark.broker.sync.table.CommitListener;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.wire.AdminCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -124,10 +124,10 @@ public final class RequestHooks {
         };
         Exchange.Handler reject = same -> OffsetResponses.askAgain(exchange.request);
         // A slave can be promoted while the query is on its way back to the executor.
-        Exchange.Handler resume = same -> System.nanoTime() - startNanos < WAIT_AGAIN_NANOS
-                        && replicator.delay(exchange.delayed(serve, reject))
-                ? null
-                : serve.handle(exchange);
+        Exchange.Handler resume = same ->
+                System.nanoTime() - startNanos < WAIT_AGAIN_NANOS && replicator.delay(exchange.delayed(serve, reject))
+                        ? null
+                        : serve.handle(exchange);
         return replicator.delayQuery(row, exchange.queueId(), exchange.delayed(resume, reject))
                 ? null
                 : serve.handle(exchange);

@@ -1,17 +1,17 @@
 package io.tidemark.broker.host.requests;
 
-import io.tidemark.broker.survivor.LookUps;
-import io.tidemark.broker.sync.reset.Sender;
 import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.survivor.Connection;
 import io.tidemark.broker.survivor.Correction;
+import io.tidemark.broker.survivor.LookUps;
 import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.survivor.Pull;
 import io.tidemark.broker.survivor.SavedMessages;
 import io.tidemark.broker.survivor.Survivors;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.reset.Sender;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +67,8 @@ public final class SurvivorHooks {
     Correction correct(Exchange exchange, Sender sender, Position position, long offset, long flags) {
         long commit =
                 (flags & PullHook.FLAG_COMMIT) == 0 ? Pull.NO_COMMIT : Math.max(0, exchange.number("commitOffset"));
-        Correction correction = survivors.pull(connection(exchange), position, new Pull(offset, commit, sender.isStandalone()));
+        Correction correction =
+                survivors.pull(connection(exchange), position, new Pull(offset, commit, sender.isStandalone()));
         if (correction == null || correction.action != Correction.Action.SERVE) {
             return correction;
         }

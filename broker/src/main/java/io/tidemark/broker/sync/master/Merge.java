@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync.master;
 
-import io.tidemark.broker.sync.reset.EarlyRequests;
 import io.tidemark.broker.sync.decision.Comparison;
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Descent;
@@ -12,6 +11,7 @@ import io.tidemark.broker.sync.decision.Rule;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.report.Notices;
+import io.tidemark.broker.sync.reset.EarlyRequests;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.StoredOffsets;
@@ -202,7 +202,8 @@ final class Merge {
     private @Nullable Long mergeReset(String name, int queueId, long offset, boolean isUnseen, boolean accepts) {
         Long current = store.ownOffset(name, queueId);
         boolean isMoved = isMoved(name, queueId);
-        // A consumer that has outlived its master may have committed the offset in its memory. That is no move from the reset.
+        // A consumer that has outlived its master may have committed the offset in its memory. That is no move from the
+        // reset.
         EarlyRequests.OwnCommits commits =
                 store.touched.wasReset(name) ? null : inbox.resets.early.ownCommits(name, queueId);
         boolean ignoresCommits = commits != null && commits.leaveRoomFor(offset, current);

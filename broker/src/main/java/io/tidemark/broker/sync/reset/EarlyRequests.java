@@ -92,7 +92,7 @@ public final class EarlyRequests {
         rows.clear();
     }
 
-    /** @param next null if the broker is no longer a slave */
+    /** Sets the slave's view of the resets, or null if the broker is no longer a slave. */
     public void setSlave(@Nullable Slave next) {
         slave = next;
     }

@@ -343,7 +343,6 @@ final class Reset {
         }
         return state == State.LOST
                 ? nowNanos - sinceNanos >= LOST_NANOS
-                : nowNanos - sinceNanos >= FOLLOWED_NANOS
-                        && status(stored, nowNanos).kind == ResetStatus.Kind.FOLLOWED;
+                : nowNanos - sinceNanos >= FOLLOWED_NANOS && status(stored, nowNanos).kind == ResetStatus.Kind.FOLLOWED;
     }
 }

@@ -89,7 +89,9 @@ final class ResetDelivery {
             }
             for (int i = 0; i < reset.readers.size() && reset.state == Reset.State.WAITING; i++) {
                 Reader reader = reset.readers.get(i);
-                if (isUntoldHolder(reader) && nowNanos - reader.sinceNanos >= GATHER_NANOS && !consumers.usesServerSide()) {
+                if (isUntoldHolder(reader)
+                        && nowNanos - reader.sinceNanos >= GATHER_NANOS
+                        && !consumers.usesServerSide()) {
                     consumers.registered(row).stream()
                             .filter(reader.client::mayBe)
                             .forEach(client -> send(row, resets, client, ResetDelivery::isUntoldHolder, nowNanos));
@@ -104,7 +106,8 @@ final class ResetDelivery {
     }
 
     /** Sends a client one request with the resets that wait, except those that it was told of. */
-    private void send(String row, Map<Integer, Reset> resets, Client client, Predicate<Reader> isSelected, long nowNanos) {
+    private void send(
+            String row, Map<Integer, Reset> resets, Client client, Predicate<Reader> isSelected, long nowNanos) {
         if (!client.acceptsResetRequests() || !client.link.isOpen()) {
             return;
         }

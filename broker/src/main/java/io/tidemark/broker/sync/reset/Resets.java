@@ -97,7 +97,8 @@ public final class Resets {
     }
 
     /** Takes over a reset that RocketMQ has just made for an admin tool. Afterwards the table has its targets, except on an observer. */
-    public synchronized void adopt(AdminCommand command, String row, Map<Integer, Long> before, Map<Integer, Long> targets) {
+    public synchronized void adopt(
+            AdminCommand command, String row, Map<Integer, Long> before, Map<Integer, Long> targets) {
         if (targets.isEmpty() || !RowNames.isReplicated(row)) {
             return;
         }
@@ -110,7 +111,8 @@ public final class Resets {
     }
 
     /** The records precede the table's change, so that a request that sees a target waits for the lock. */
-    private Map<Integer, Reset> add(String row, Map<Integer, Long> targets, Reset.Origin origin, Map<Integer, Long> before) {
+    private Map<Integer, Reset> add(
+            String row, Map<Integer, Long> targets, Reset.Origin origin, Map<Integer, Long> before) {
         Map<Integer, Reset> resets = rows.computeIfAbsent(row, first -> new HashMap<>());
         Map<Integer, Reset> added = new TreeMap<>();
         targets.forEach((queueId, target) -> {
@@ -138,7 +140,12 @@ public final class Resets {
      */
     public void query(Sender sender, String row, int queueId, @Nullable Long substitute) {
         if (early.isRecording()) {
-            early.query(sender, row, queueId, storedOrNull(row, queueId), substitute != null ? substitute : stored(row, queueId));
+            early.query(
+                    sender,
+                    row,
+                    queueId,
+                    storedOrNull(row, queueId),
+                    substitute != null ? substitute : stored(row, queueId));
         }
         if (rows.containsKey(row)) {
             synchronized (this) {
@@ -178,7 +185,8 @@ public final class Resets {
                 logger.info(name(sender.client) + " has missed the reset of " + row + " queueId=" + queueId
                         + ", and moves from offset=" + offset + " to offset=" + redirect);
             } else if (before == Reset.State.LOST && reset.state != before) {
-                logger.info(name(sender.client) + " has followed the lost reset of " + row + " queueId=" + queueId + " after all");
+                logger.info(name(sender.client) + " has followed the lost reset of " + row + " queueId=" + queueId
+                        + " after all");
             }
             return redirect;
         }

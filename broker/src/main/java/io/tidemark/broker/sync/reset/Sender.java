@@ -1,7 +1,7 @@
 package io.tidemark.broker.sync.reset;
 
-import org.jspecify.annotations.Nullable;
 import io.tidemark.broker.sync.port.Client;
+import org.jspecify.annotations.Nullable;
 
 /** The sender of one query, pull or commit. Each request is classified once, here, and all hooks use the result. Immutable. */
 public final class Sender {
@@ -52,7 +52,8 @@ public final class Sender {
 
     /** @param wasLookedUp whether the connection has asked the broker about this offset, as it does for a seek */
     public static Sender ofPull(Client client, Pull pull, boolean wasLookedUp) {
-        boolean chooses = client.style != Client.Style.PUSH && (pull == Pull.MANUAL || (pull == Pull.LITE && wasLookedUp));
+        boolean chooses =
+                client.style != Client.Style.PUSH && (pull == Pull.MANUAL || (pull == Pull.LITE && wasLookedUp));
         return new Sender(chooses ? Kind.CHOOSER : kindOfConsumer(client), client, false, pull);
     }
 

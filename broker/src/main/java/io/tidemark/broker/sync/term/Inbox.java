@@ -1,11 +1,11 @@
 package io.tidemark.broker.sync.term;
 
 import io.tidemark.broker.sync.port.Broker;
-import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Notices;
+import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.Commits;
 import io.tidemark.broker.sync.table.RetainedRows;

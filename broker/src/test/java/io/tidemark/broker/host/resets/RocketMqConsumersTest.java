@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class RocketMqConsumersTest {
     private static byte[] body(LanguageCode language) {
-        return RocketMqConsumers.request("orders@billing", "broker-a", Map.of(0, 5L, 3, 7L), language == LanguageCode.CPP)
+        return RocketMqConsumers.request(
+                        "orders@billing", "broker-a", Map.of(0, 5L, 3, 7L), language == LanguageCode.CPP)
                 .getBody();
     }
 
