@@ -92,7 +92,7 @@ final class MqadminChanges {
         if (platform.compareTo(Platform.V5_1) <= 0) {
             report.check(
                     "a query does not overtake the commit that carries out a reset",
-                    () -> new OvertakenCommit(stored("mqadmin-overtaken")).check(10));
+                    () -> new OvertakenCommit(stored("mqadmin-overtaken")).check());
         }
         report.check("mqadmin's skip of a running consumer is undone", () -> skipRunning(traffic));
         report.check("mqadmin's backward reset of a running consumer is an event, and no rewind", () -> {

@@ -19,8 +19,8 @@ record OvertakenCommit(IdleGroup group) {
 
     private static final long LEAD_MILLIS = 50;
 
-    /** Needs a group whose offsets are all {@code before}, on a broker without server-side resets. */
-    void check(long before) throws Exception {
+    /** Needs a group whose offsets are above 0, on a broker without server-side resets. */
+    void check() throws Exception {
         try (Remoting consumer = new Remoting()) {
             register(consumer);
             group.broker().admin().resetByTime(group.topic(), group.name(), 1);
@@ -30,7 +30,7 @@ record OvertakenCommit(IdleGroup group) {
             Thread.sleep(LEAD_MILLIS);
             commit(consumer, 0);
             requireEqual("the offset for a query that overtakes its commit", query.get(), 0L);
-            requireEqual("the offset for a query without a commit", query(consumer, 1), before);
+            requireEqual("the offset for a query without a commit", query(consumer, 1), 0L);
 
             for (int queueId : allAt(0).keySet()) {
                 commit(consumer, queueId);
