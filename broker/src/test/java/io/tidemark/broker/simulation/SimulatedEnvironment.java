@@ -82,7 +82,9 @@ final class SimulatedEnvironment implements Environment, PluginLog {
     @Override
     public void warn(String message) {
         info("WARN " + message);
-        if (message.startsWith(NOTICE)) {
+        if (world.warnings != null) {
+            world.warnings.accept(message);
+        } else if (message.startsWith(NOTICE)) {
             world.oracle.notices.raised(
                     Objects.requireNonNull(host.broker), message.substring(NOTICE.length(), message.indexOf(':')));
         }

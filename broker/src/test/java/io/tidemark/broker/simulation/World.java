@@ -1,5 +1,6 @@
 package io.tidemark.broker.simulation;
 
+import java.util.function.Consumer;
 import io.tidemark.broker.sync.port.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,10 @@ final class World {
 
     /** The host of the replica set that starts as master. */
     Host masterHost = new Host("a", "east");
+
+    /** If set, gets the brokers' warnings, and the {@link NoticeRules} do not apply. They know only consumers that start with a query. */
+    @Nullable
+    Consumer<String> warnings;
 
     private final @Nullable List<String> trace;
     private long epoch;

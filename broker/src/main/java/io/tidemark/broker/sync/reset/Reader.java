@@ -1,6 +1,8 @@
 package io.tidemark.broker.sync.reset;
 
 import io.tidemark.broker.sync.port.Client;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** What one client has shown of one {@link Reset}. Guarded by {@link Resets}. */
@@ -31,6 +33,9 @@ final class Reader {
         /** It has continued from its own offset. */
         IGNORING
     }
+
+    /** The targets of the requests 220 that the client has not been seen to handle, also those of earlier resets. */
+    final List<Long> requested = new ArrayList<>(0);
 
     Client client;
     State state = State.UNTOLD;
@@ -87,6 +92,26 @@ final class Reader {
         enter(State.TOLD, nowNanos);
         sentTo = offset;
         wasSentRequest = byRequest;
+        if (byRequest) {
+            requested.add(offset);
+        }
+    }
+
+    /** Notes the response to the client's query. A client that handles request 220 commits its target, and then queries. */
+    void query(long offset, boolean asConsumer) {
+        asked = offset;
+        hasAskedAsConsumer = asConsumer;
+        if (requested.remove(Long.valueOf(committed))) {
+            committed = NONE;
+        }
+    }
+
+    /**
+     * Whether a commit may be the target of a request 220. The Java client can take a queue between two pauses, and handle the request long
+     * after it has followed the reset, or a later one. If it has only got that far by itself, it repeats the commit within 5 s.
+     */
+    boolean mayHandleRequest(long offset) {
+        return offset != committed && requested.contains(offset);
     }
 
     /** Notes the sender of an old commit. The wait for an untold consumer begins with the first that shows it to be registered. */

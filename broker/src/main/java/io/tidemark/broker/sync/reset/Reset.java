@@ -54,7 +54,10 @@ final class Reset {
     final long from;
 
     /** The offset up to which the group had pulled before the reset. */
-    final long reached;
+    long reached;
+
+    /** The lowest offset that a consumer may have from before the reset. */
+    private long oldest;
 
     State state = State.WAITING;
     long sinceNanos;
@@ -87,6 +90,7 @@ final class Reset {
     Reset(Origin origin, long from, long target, long reached, boolean hadBacklog, boolean observes, long nowNanos) {
         this.origin = origin;
         this.from = from;
+        this.oldest = from;
         this.target = target;
         this.reached = reached;
         this.hadBacklog = hadBacklog;
@@ -99,13 +103,20 @@ final class Reset {
         return origin != Origin.BROKER && state != State.LOST && !isSettled;
     }
 
-    /** Takes over the consumers that an earlier reset has told. A second request would only make them pause again. */
+    /** Takes over the offsets and requests that consumers may still have from an earlier reset, or from before it. */
     void succeed(Reset earlier) {
+        if (earlier.readers.stream().noneMatch(reader -> reader.state == Reader.State.CURRENT)) {
+            oldest = Math.min(oldest, earlier.oldest);
+            reached = Math.max(reached, earlier.reached);
+        }
         for (Reader reader : earlier.readers) {
             if (reader.willQuery()) {
+                // A second request would only make it pause again.
                 reader.sentTo = target;
                 readers.add(reader);
                 wakeNanos = earlier.wakeNanos;
+            } else if (!reader.requested.isEmpty()) {
+                reader(reader.client, sinceNanos).requested.addAll(reader.requested);
             }
         }
     }
@@ -128,8 +139,7 @@ final class Reset {
     /** Notes the response to a query. That ends nothing: only the sender's next pull or commit shows that it consumes. */
     void query(Sender sender, long offset, long nowNanos) {
         Reader reader = reader(sender.client, nowNanos);
-        reader.asked = offset;
-        reader.hasAskedAsConsumer = sender.kind != Sender.Kind.BYSTANDER;
+        reader.query(offset, sender.kind != Sender.Kind.BYSTANDER);
     }
 
     /**
@@ -162,7 +172,7 @@ final class Reset {
 
     /** A consumer that has fetched up to the target is told too, so that it drops the messages in its cache. */
     private boolean mustTell(Sender sender, boolean isAtResume, boolean isForced) {
-        if (observes || sender.kind == Sender.Kind.CHOOSER) {
+        if (observes || sender.mayChoose()) {
             return isForced;
         }
         return state == State.WAITING
@@ -174,6 +184,7 @@ final class Reset {
     private void startsAfterQuery(Reader reader, long stored, long nowNanos) {
         boolean hasTarget = state == State.FOLLOWED || stored == target;
         reader.enter(hasTarget || state == State.LOST ? Reader.State.CURRENT : Reader.State.IGNORING, nowNanos);
+        reader.committed = reader.asked;
         if (hasTarget) {
             follow(reader, nowNanos);
         }
@@ -182,7 +193,8 @@ final class Reset {
     private void continues(Reader reader, long offset, long resume, long nowNanos) {
         switch (reader.state) {
             case UNTOLD:
-                if (offset == resume && (reader.chooses || observes || state != State.WAITING)) {
+                // A chooser that only passes the target on its way has not taken the reset.
+                if (offset == resume && (state != State.WAITING || (reader.chooses ? reader.jumpsTo(offset) : observes))) {
                     pullsFrom(resume, reader, wasTakenUnseen, nowNanos);
                 } else if (observes && wasTakenUnseen) {
                     reader.tell(target, false, nowNanos);
@@ -217,7 +229,7 @@ final class Reset {
     /** @param wasTold false if the client came to the offset by itself, so that it has no higher one from before */
     private void pullsFrom(long offset, Reader reader, boolean wasTold, long nowNanos) {
         reader.sentTo = offset;
-        reader.oldMin = reader.committed != NONE ? reader.committed : wasTold ? from : Long.MAX_VALUE;
+        reader.oldMin = reader.committed != NONE ? reader.committed : wasTold ? oldest : Long.MAX_VALUE;
         reader.oldMax = Math.max(Math.max(reader.oldMax, reached), Math.max(reader.committed, reader.pulledTo));
         boolean wasIgnoring = reader.state == Reader.State.IGNORING;
         reader.enter(Reader.State.PULLING, nowNanos);
@@ -236,6 +248,7 @@ final class Reset {
     Commit commit(Sender sender, long offset, long served, boolean isForced, long nowNanos) {
         Reader reader = reader(sender.client, nowNanos);
         reader.seenNanos = nowNanos;
+        boolean isLateRequest = !observes && !sender.waits && reader.mayHandleRequest(offset);
         if (reader.state == Reader.State.PULLING) {
             reader.pulledTo = Math.max(reader.pulledTo, served);
             if (sender.waits || !reader.isOldCommit(offset, nowNanos)) {
@@ -247,7 +260,7 @@ final class Reset {
         }
         reader.committed = offset;
         if (state == State.LOST || reader.state == Reader.State.CURRENT) {
-            return Commit.STORE;
+            return isLateRequest && state != State.LOST ? Commit.DROP : Commit.STORE;
         }
         if (reader.state == Reader.State.IGNORING) {
             if (offset == target) {

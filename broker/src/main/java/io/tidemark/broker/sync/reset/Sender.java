@@ -78,6 +78,11 @@ public final class Sender {
         return pull == Pull.STANDALONE || pull == Pull.MANUAL;
     }
 
+    /** Whether the sender is a chooser, or may turn out to be one. Only its heartbeat shows that a lite pull consumer subscribes. */
+    boolean mayChoose() {
+        return kind == Kind.CHOOSER || (pull == Pull.LITE && !client.isRegistered());
+    }
+
     /** Whether the broker may reject this pull, because the group's subscription has not arrived yet. */
     boolean lacksSubscription() {
         return pull == Pull.PLAIN && !client.isRegistered();

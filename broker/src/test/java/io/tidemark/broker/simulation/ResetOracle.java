@@ -1,0 +1,319 @@
+package io.tidemark.broker.simulation;
+
+import io.tidemark.broker.simulation.RunningConsumer.Offset;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The specification of resets: each is followed once, or is reported. It knows what the operator and the consumers have done, and sees of
+ * the plug-in only its responses, its offset table and its warnings.
+ */
+final class ResetOracle {
+    /** The time for a load and a write, and for a slave to find its master silent. */
+    private static final int SETTLE_MILLIS = 4_000;
+
+    /** The cases in which a reset may be lost without a report. A stock broker loses it in each. */
+    enum Exemption {
+        /** Tidemark does not hold a reset that was made at the broker, and the broker has ended or changed its role. */
+        TOOLS_RESET_AND_RESTART,
+        /** A lite pull consumer has fetched the replay, and has committed one old offset for 20 s. The plan warns of that. */
+        BLOCKED_LITE_PULL,
+        /** A consumer has taken the reset on a slave or on an earlier process, and the broker gets an offset from before it. */
+        OLD_COMMIT_AFTER_RESTART,
+        /** A master has served without Tidemark, and has ended. The next one cannot tell where the offsets in its file come from. */
+        RESTART_WITHOUT_TIDEMARK
+    }
+
+    private static final class Reset {
+        final int id;
+        final long target;
+        final long millis;
+
+        /** The process at which a tool made the reset, or null. */
+        final @Nullable SimulatedBroker tools;
+
+        /** The offsets that descend from the reset. */
+        final Set<Long> descendants = new HashSet<>();
+
+        /** The commits of those offsets that a broker has stored, oldest first. */
+        final List<Commit> commits = new ArrayList<>();
+
+        /** The process on which a consumer first continued from the target. */
+        @Nullable
+        SimulatedBroker takenOn;
+
+        boolean wasTakenOnSlave;
+        boolean isOver;
+
+        Reset(int id, long target, long millis, @Nullable SimulatedBroker tools) {
+            this.id = id;
+            this.target = target;
+            this.millis = millis;
+            this.tools = tools;
+            descendants.add(target);
+        }
+    }
+
+    private static final class Commit {
+        final long offset;
+        final long millis;
+        final SimulatedBroker broker;
+        boolean isDurable;
+
+        Commit(long offset, long millis, SimulatedBroker broker) {
+            this.offset = offset;
+            this.millis = millis;
+            this.broker = broker;
+        }
+    }
+
+    /** Since when a lite pull consumer has repeated a commit, counted from its last redirection. */
+    private record Repeated(Offset commit, long sinceMillis) {}
+
+    final Map<Exemption, Integer> exemptions = new EnumMap<>(Exemption.class);
+
+    /** The number of positions whose reset a consumer has taken, and of those that were reported as lost. */
+    int followed;
+
+    int reported;
+
+    private final ResetSimulation site;
+    private final World world;
+    private final Map<Position, Reset> latest = new HashMap<>();
+    private final Map<RunningConsumer.Queue, Repeated> repeats = new HashMap<>();
+
+    /** Since when the same broker has served the consumers with Tidemark up. */
+    private long steadyMillis;
+
+    private @Nullable SimulatedBroker serving;
+
+    /** A master that has taken commits while Tidemark was down, until it has loaded. */
+    private @Nullable SimulatedBroker unloaded;
+
+    /** Whether a consumer may have got an offset from a broker that could not know of a reset. */
+    private boolean hadOutage;
+
+    /** Whether a consumer has run that does not follow its group's offset. */
+    boolean hadDissenter;
+
+    ResetOracle(ResetSimulation site) {
+        this.site = site;
+        this.world = site.world;
+    }
+
+    void reset(Position position, long target, @Nullable SimulatedBroker tools) {
+        latest.put(position, new Reset(world.newId(), target, world.millis, tools));
+    }
+
+    /** Must be called after each slice of time. */
+    void passed() {
+        SimulatedBroker route = site.route();
+        hadOutage |= !world.tidemark.isUp();
+        if (route == null || !route.equals(serving) || !world.tidemark.isUp()) {
+            steadyMillis = world.millis;
+        }
+        serving = route;
+        if (unloaded != null && !unloaded.equals(route)) {
+            latest.values().forEach(reset -> exempt(reset, Exemption.RESTART_WITHOUT_TIDEMARK));
+            unloaded = null;
+        } else if (unloaded != null && new ConsumerRequests(unloaded).hasLoaded()) {
+            unloaded = null;
+        }
+        latest.forEach((position, reset) -> {
+            if (route != null && route.isMaster() && new ConsumerRequests(route).stored(position) == reset.target) {
+                // A load has come before the progress could reach Tidemark.
+                reset.commits.removeIf(commit -> !commit.isDurable && commit.offset != reset.target);
+            }
+            if (reset.tools != null && !(reset.tools.equals(route) && route.isMaster())) {
+                exempt(reset, Exemption.TOOLS_RESET_AND_RESTART);
+            }
+            for (int i = reset.commits.size() - 1; i >= 0 && !reset.commits.get(i).isDurable; i--) {
+                Commit commit = reset.commits.get(i);
+                commit.isDurable = commit.broker.equals(route) && isSteadySince(commit.millis);
+            }
+        });
+    }
+
+    private boolean isSteadySince(long millis) {
+        return world.millis - Math.max(millis, steadyMillis) >= SETTLE_MILLIS;
+    }
+
+    /** Whether the consumers' broker must have all resets. */
+    boolean isSettled() {
+        return serving != null
+                && serving.equals(site.route())
+                && serving.isMaster()
+                && world.tidemark.isUp()
+                && isSteadySince(0)
+                && latest.values().stream().allMatch(reset -> isSteadySince(reset.millis));
+    }
+
+    private void exempt(Reset reset, Exemption exemption) {
+        if (!reset.isOver) {
+            world.trace(() -> "exempt: " + exemption);
+            exemptions.merge(exemption, 1, Integer::sum);
+            reset.isOver = true;
+        }
+    }
+
+    /** Checks the offset that a consumer gets for its query. */
+    Offset starts(SimulatedBroker broker, Position position, long offset) {
+        world.trace(() -> position + " starts at " + offset + " on " + broker.host.name);
+        Reset reset = latest.get(position);
+        boolean isStale = reset != null && !reset.isOver && !reset.descendants.contains(offset);
+        hadOutage |= isStale && broker.isSlave();
+        if (reset != null && isStale && isSettled()) {
+            world.fail(new Violation(
+                    Violation.Kind.RESET_NOT_FOLLOWED,
+                    position + " starts at " + offset + ", which is from before the reset to " + reset.target));
+        }
+        return moves(broker, position, offset);
+    }
+
+    /** Returns the offset that a push consumer commits when a broker has told it of a reset. It then queries. */
+    Offset told(SimulatedBroker sender, Position position, long offset) {
+        Reset reset = latest.get(position);
+        if (reset != null && reset.takenOn != null && !sender.equals(site.route())) {
+            exempt(reset, Exemption.OLD_COMMIT_AFTER_RESTART);
+        }
+        return new Offset(offset, reset != null && reset.descendants.contains(offset) ? reset.id : 0);
+    }
+
+    /** Checks the redirected pull of a lite pull consumer. A stock broker overrides a seek only with a reset that it has assigned. */
+    Offset redirected(SimulatedBroker broker, RunningConsumer consumer, Position position, long offset) {
+        world.trace(() -> consumer + " is sent to " + offset + " of " + position);
+        Reset reset = latest.get(position);
+        RunningConsumer.Queue queue = consumer.queues.get(position.queueId());
+        // RocketMQ redirects a long poll that waits at the load. That skips nothing, because the job has read to the end.
+        boolean isAtEnd = queue != null && queue.next != null && queue.next.value() == broker.store.queue(position).size();
+        if (consumer.kind == RunningConsumer.Kind.SEEKING
+                && reset != null
+                && (!broker.consumers.usesServerSide || (reset.millis < broker.startMillis ? !isAtEnd : reset.takenOn != null))) {
+            world.fail(new Violation(Violation.Kind.SKIPS, "the seek of " + consumer + " is overridden"));
+        }
+        repeats.remove(queue);
+        return moves(broker, position, offset);
+    }
+
+    /** Takes a pull of a consumer that keeps its own offsets. Once it reads from the target, it is where the operator wants it. */
+    void dissenterPulls(Position position, long offset) {
+        Reset reset = latest.get(position);
+        if (reset != null && offset == reset.target) {
+            reset.isOver = true;
+        }
+    }
+
+    void popped(ConsumerRequests broker, Position position, long offset) {
+        Reset reset = latest.get(position);
+        if (reset != null && starts(broker.broker(), position, offset).reset() == reset.id) {
+            store(reset, broker, broker.stored(position));
+        }
+    }
+
+    private Offset moves(SimulatedBroker broker, Position position, long offset) {
+        Reset reset = latest.get(position);
+        if (reset == null || !reset.descendants.contains(offset)) {
+            return new Offset(offset, 0);
+        }
+        requireOnce(reset, position, offset);
+        if (reset.takenOn == null) {
+            reset.takenOn = broker;
+            reset.wasTakenOnSlave = broker.isSlave();
+            followed++;
+        }
+        return new Offset(offset, reset.id);
+    }
+
+    /** A group returns to the target only if its progress has had no time to reach Tidemark, or it has committed the target again. */
+    private void requireOnce(Reset reset, Position position, long offset) {
+        for (int i = reset.commits.size() - 1; i >= 0 && offset == reset.target && !reset.isOver; i--) {
+            Commit commit = reset.commits.get(i);
+            if (commit.offset == reset.target) {
+                return;
+            }
+            if (commit.isDurable) {
+                world.fail(new Violation(
+                        Violation.Kind.STALE_RESET,
+                        position + " returns to " + offset + ", although it has committed " + commit.offset));
+            }
+        }
+    }
+
+    /** Must be called when the broker has processed a commit. */
+    void committed(ConsumerRequests broker, RunningConsumer consumer, RunningConsumer.Queue queue, Offset commit) {
+        Reset reset = latest.get(queue.position);
+        if (reset == null) {
+            return;
+        }
+        if (broker.broker().isMaster() && !world.tidemark.isUp() && !broker.hasLoaded()) {
+            unloaded = broker.broker();
+        }
+        boolean isStored = broker.stored(queue.position) == commit.value();
+        world.trace(() -> consumer + " commits " + commit + " of " + queue.position + (isStored ? "" : ", which is dropped"));
+        if (commit.reset() == reset.id) {
+            reset.descendants.add(commit.value());
+            if (isStored) {
+                store(reset, broker, commit.value());
+            }
+            return;
+        }
+        if (!reset.commits.isEmpty() && reset.commits.get(reset.commits.size() - 1).offset == commit.value() && isStored && queue.next != null && queue.next.value() == commit.value()) {
+            // Two consumers have had the queue, and this one stands where the other has got from the reset.
+            queue.next = new Offset(commit.value(), reset.id);
+            return;
+        }
+        Repeated repeated = repeats.compute(
+                queue,
+                (same, last) -> last != null && last.commit.equals(commit) ? last : new Repeated(commit, world.millis));
+        boolean hasTarget = queue.next != null && queue.next.reset() == reset.id;
+        boolean waitsAtTarget = queue.next != null && hasTarget && queue.next.value() == reset.target;
+        if (hasTarget && commit.value() > reset.target && world.millis - repeated.sinceMillis >= 20_000 - RunningConsumer.COMMIT_MILLIS) {
+            exempt(reset, Exemption.BLOCKED_LITE_PULL);
+        } else if (reset.takenOn != null && (!reset.takenOn.equals(broker.broker()) || reset.wasTakenOnSlave) && !waitsAtTarget) {
+            exempt(reset, Exemption.OLD_COMMIT_AFTER_RESTART);
+        }
+    }
+
+    private void store(Reset reset, ConsumerRequests broker, long offset) {
+        reset.descendants.add(offset);
+        Commit last = reset.commits.isEmpty() ? null : reset.commits.get(reset.commits.size() - 1);
+        if (last == null || last.offset != offset || !last.broker.equals(broker.broker())) {
+            reset.commits.add(new Commit(offset, world.millis, broker.broker()));
+        }
+    }
+
+    /** Takes a warning in a broker's log. */
+    void warned(String message) {
+        boolean isLoss = message.contains("has ignored the reset");
+        if (!isLoss && !message.startsWith("notice=dropped-changes")) {
+            return;
+        }
+        if (isLoss ? !hadDissenter : !hadOutage && !hadDissenter) {
+            world.fail(new Violation(Violation.Kind.FALSE_NOTICE, message));
+        }
+        latest.forEach((position, reset) -> {
+            if (!reset.isOver && (!isLoss || message.contains("queueId=" + position.queueId()))) {
+                reset.isOver = true;
+                reported++;
+            }
+        });
+    }
+
+    /** Requires that a consumer, which has had the time, reads from its group's last reset. */
+    void requireFollowed(RunningConsumer consumer) {
+        for (RunningConsumer.Queue queue : consumer.queues.values()) {
+            Reset reset = latest.get(queue.position);
+            if (reset != null && !reset.isOver && queue.next != null && queue.next.reset() != reset.id && queue.next.value() != reset.target) {
+                throw new Violation(
+                        Violation.Kind.RESET_NOT_FOLLOWED,
+                        consumer + " has not followed the reset of " + queue.position + ", and nothing reports that");
+            }
+        }
+    }
+}

@@ -1,0 +1,394 @@
+package io.tidemark.broker.simulation;
+
+import io.tidemark.broker.simulation.ConsumerRequests.Pulled;
+import io.tidemark.broker.sync.FakeConsumers;
+import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.reset.Sender;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A model of a consumer that keeps running, with the default intervals of RocketMQ's Java client. It keeps its offsets in memory, and
+ * outlives its broker. The scenarios of the set {@code resets} check the same behaviour with the real clients.
+ */
+final class RunningConsumer implements SimulatedConsumers.Peer {
+    static final int COMMIT_MILLIS = 5_000;
+    private static final int PAUSE_MILLIS = 10_000;
+    private static final int REBALANCE_MILLIS = 20_000;
+    private static final int LONG_POLL_MILLIS = 15_000;
+    private static final int RETRY_MILLIS = 3_000;
+    private static final int CACHE_MAX = 24;
+
+    enum Kind {
+        /** A blocked listener holds only the old messages of a queue, so a reset frees it. */
+        PUSH,
+        /** A blocked listener also keeps the messages after a reset waiting. */
+        ORDERLY,
+        /** A redirected pull moves only the next pull. Commits follow the application on two timers. Ignores request 220. */
+        LITE_PULL,
+        POP,
+        /** A lite pull job that assigns its queues, and seeks to an offset of its own. */
+        SEEKING,
+        /** A push consumer that acts on neither a redirected pull nor request 220. */
+        IGNORING;
+
+        boolean dissents() {
+            return this == SEEKING || this == IGNORING;
+        }
+
+        boolean isLite() {
+            return this == LITE_PULL || this == SEEKING;
+        }
+    }
+
+    /** An offset, with the id of the last reset that it descends from. */
+    record Offset(long value, int reset) {}
+
+    /** A queue that the consumer has. */
+    final class Queue {
+        final Position position;
+        final Deque<Offset> cache = new ArrayDeque<>();
+
+        /** The next pull; null until the query's response. */
+        @Nullable
+        Offset next;
+
+        /** The offset after the last message that the application has finished. */
+        @Nullable
+        Offset consumed;
+
+        /** What the next commit sends. */
+        @Nullable
+        Offset memory;
+
+        boolean isAsking;
+        boolean isStuck;
+
+        /** Whether the queue gets no more pulls, and waits to be given up. */
+        boolean isDropped;
+
+        long dueMillis;
+        long pollEndMillis = -1;
+
+        /** Where a client of 4.9 moves at {@link #dueMillis}. */
+        long movedTo = -1;
+
+        Queue(Position position) {
+            this.position = position;
+        }
+    }
+
+    final Kind kind;
+    final Map<Integer, Queue> queues = new TreeMap<>();
+
+    /** Whether the application has stopped taking messages. */
+    boolean isBlocked;
+
+    /** How long the consumer needs to send a heartbeat to a new broker. */
+    int heartbeatMillis;
+
+    private final ResetSimulation site;
+    private final ResetOracle oracle;
+    private final String id;
+    private final long startMillis;
+    private final int seekPercent;
+
+    /** A request 220. One without offsets is for another topic. */
+    private record Request(SimulatedBroker sender, Map<Integer, Long> offsets) {}
+
+    /** The requests that wait for their pause. */
+    private final Deque<Request> requests = new ArrayDeque<>();
+
+    private @Nullable ConsumerRequests broker;
+    private FakeConsumers.Link link;
+    private long connectedMillis;
+    private boolean isRegistered;
+    private List<Client> knownGroup = List.of();
+    private boolean mustRebalance;
+    private long resumeMillis = -1;
+
+    RunningConsumer(ResetSimulation site, Kind kind, int seekPercent) {
+        this.site = site;
+        this.oracle = site.oracle;
+        this.kind = kind;
+        this.seekPercent = seekPercent;
+        this.id = "consumer-" + site.world.newId();
+        this.startMillis = now();
+        this.link = new FakeConsumers.Link(id, false);
+    }
+
+    private long now() {
+        return site.world.millis;
+    }
+
+    private Client client() {
+        ResetSetup.Bug bug = site.setup.bug();
+        Client.Style style = kind == Kind.SEEKING && bug != ResetSetup.Bug.SEEK_UNSEEN
+                ? Client.Style.ASSIGNING
+                : kind.isLite() ? Client.Style.PULL : Client.Style.PUSH;
+        boolean isJava = kind != Kind.IGNORING && bug != ResetSetup.Bug.PAUSES_UNKNOWN;
+        return new Client(
+                link,
+                isRegistered ? id : null,
+                isRegistered ? style : Client.Style.UNKNOWN,
+                isJava ? Client.Language.JAVA : Client.Language.OTHER);
+    }
+
+    /** Runs the client's timers and the application for one slice of time. */
+    void run() {
+        connect(site.route());
+        long age = now() - startMillis;
+        if (broker != null && !isRegistered && now() - connectedMillis >= heartbeatMillis) {
+            isRegistered = true;
+            broker.broker().consumers.registered.add(client());
+        }
+        boolean mayPull = handleRequests();
+        if (kind == Kind.POP) {
+            pop();
+            return;
+        }
+        if (broker != null && mayPull) {
+            List<Client> group = List.copyOf(broker.broker().consumers.registered);
+            if (mustRebalance || age % REBALANCE_MILLIS == 0 || (isRegistered && !group.equals(knownGroup))) {
+                rebalance(group);
+            }
+        }
+        for (Queue queue : List.copyOf(queues.values())) {
+            consume(queue, age);
+            if (broker != null) {
+                fetch(broker, queue, mayPull);
+            }
+            if (age % COMMIT_MILLIS == 0 && queues.containsValue(queue)) {
+                commit(queue);
+            }
+        }
+    }
+
+    private void connect(@Nullable SimulatedBroker next) {
+        if (Objects.equals(next, broker == null ? null : broker.broker())) {
+            return;
+        }
+        disconnect();
+        broker = next == null ? null : new ConsumerRequests(next);
+        link = new FakeConsumers.Link(id, false);
+        connectedMillis = now();
+        if (next != null) {
+            next.consumers.peers.put(link, this);
+        }
+        for (Queue queue : queues.values()) {
+            queue.isAsking = false;
+            queue.pollEndMillis = -1;
+            queue.dueMillis = Math.max(queue.dueMillis, now() + RETRY_MILLIS);
+        }
+    }
+
+    private void disconnect() {
+        link.isOpen = false;
+        isRegistered = false;
+        if (broker != null) {
+            broker.broker().consumers.registered.removeIf(client -> client.link.equals(link));
+            broker.broker().consumers.peers.remove(link);
+        }
+    }
+
+    void stop(boolean isClean) {
+        if (isClean) {
+            queues.values().forEach(this::commit);
+        }
+        queues.clear();
+        disconnect();
+    }
+
+    /** A consumer that is missing from a list that has others gives up its queues. */
+    private void rebalance(List<Client> group) {
+        mustRebalance = group.isEmpty() && mustRebalance;
+        knownGroup = group;
+        List<String> ids = group.stream().map(client -> "" + client.id).sorted().toList();
+        for (Position position : Position.ofGroup(ResetSimulation.GROUP)) {
+            Queue queue = queues.get(position.queueId());
+            boolean isOwn = kind == Kind.SEEKING
+                    || (ids.isEmpty() ? queue != null : ids.get(position.queueId() % ids.size()).equals(id));
+            if (isOwn && queue == null) {
+                queues.put(position.queueId(), new Queue(position));
+            } else if (!isOwn && queue != null) {
+                giveUp(queue);
+            }
+        }
+    }
+
+    private void giveUp(Queue queue) {
+        commit(queue);
+        queues.remove(queue.position.queueId());
+    }
+
+    @Override
+    public void receiveReset(Map<Integer, Long> offsets) {
+        if (kind == Kind.PUSH || kind == Kind.ORDERLY) {
+            SimulatedBroker sender = Objects.requireNonNull(broker).broker();
+            if (requests.isEmpty()) {
+                requests.addAll(Collections.nCopies(site.setup.otherPauses(), new Request(sender, Map.of())));
+            }
+            requests.add(new Request(sender, Map.copyOf(offsets)));
+        }
+    }
+
+    /** Handles one request 220 after another. Returns false during their pauses, and true for a moment between two. */
+    private boolean handleRequests() {
+        Request request = requests.peek();
+        if (request == null) {
+            return true;
+        }
+        List<Queue> named = queues.values().stream()
+                .filter(queue -> request.offsets.containsKey(queue.position.queueId()))
+                .toList();
+        if (resumeMillis < 0) {
+            resumeMillis = now() + PAUSE_MILLIS;
+            named.forEach(RunningConsumer::drop);
+        } else if (now() >= resumeMillis) {
+            named.forEach(queue -> restart(request.sender, queue, Objects.requireNonNull(request.offsets.get(queue.position.queueId()))));
+            requests.remove();
+            resumeMillis = -1;
+            mustRebalance = true;
+            return true;
+        }
+        return false;
+    }
+
+    private static void drop(Queue queue) {
+        queue.isDropped = true;
+        queue.cache.clear();
+    }
+
+    private void restart(SimulatedBroker sender, Queue queue, long offset) {
+        queue.memory = oracle.told(sender, queue.position, offset);
+        giveUp(queue);
+    }
+
+    private void consume(Queue queue, long age) {
+        Offset message = queue.isStuck || (isBlocked && kind != Kind.PUSH) ? null : queue.cache.poll();
+        if (message != null) {
+            queue.consumed = new Offset(message.value + 1, message.reset);
+        }
+        boolean commitsNow = kind.isLite() ? !isBlocked && age % COMMIT_MILLIS == World.SLICE_MILLIS : message != null;
+        if (commitsNow && queue.consumed != null) {
+            queue.memory = queue.consumed;
+        }
+    }
+
+    private void fetch(ConsumerRequests from, Queue queue, boolean mayPull) {
+        Offset next = queue.next;
+        if (queue.movedTo >= 0 && now() >= queue.dueMillis) {
+            restart(from.broker(), queue, queue.movedTo);
+        } else if (next != null && queue.pollEndMillis >= 0) {
+            if (now() >= queue.pollEndMillis || from.end(queue.position) > next.value) {
+                queue.pollEndMillis = -1;
+                receive(from, queue, next, from.read(queue.position, next.value));
+            }
+        } else if (next == null && !queue.isAsking) {
+            ask(from, queue);
+        } else if (next != null
+                && mayPull
+                && site.servesPulls(from.broker())
+                && !queue.isDropped
+                && now() >= queue.dueMillis
+                && queue.cache.size() < CACHE_MAX) {
+            pull(from, queue, next);
+        }
+    }
+
+    private void ask(ConsumerRequests from, Queue queue) {
+        queue.isAsking = true;
+        if (kind == Kind.SEEKING) {
+            queue.next = new Offset(from.end(queue.position) * (long) seekPercent / 100, 0);
+            return;
+        }
+        from.query(client(), queue.position, offset -> {
+            if (from.equals(broker) && queue.equals(queues.get(queue.position.queueId()))) {
+                queue.next = oracle.starts(from.broker(), queue.position, offset);
+                queue.memory = queue.next;
+            }
+        });
+    }
+
+    private void pull(ConsumerRequests from, Queue queue, Offset next) {
+        boolean wasLookedUp =
+                kind == Kind.SEEKING && connectedMillis - startMillis <= World.SLICE_MILLIS && site.setup.bug() != ResetSetup.Bug.SEEK_UNSEEN;
+        Sender sender = Sender.ofPull(client(), kind.isLite() ? Sender.Pull.LITE : Sender.Pull.PLAIN, wasLookedUp);
+        Offset commit = kind.isLite() || from.broker().isSlave() ? null : queue.memory;
+        Pulled pulled = from.pull(sender, kind.isLite(), queue.position, next.value, commit == null ? ConsumerRequests.NO_COMMIT : commit.value);
+        if (commit != null && pulled.status() != Pulled.Status.REJECTED) {
+            oracle.committed(from, this, queue, commit);
+        }
+        if (kind.dissents() && pulled.status() != Pulled.Status.MOVED && pulled.status() != Pulled.Status.REJECTED) {
+            oracle.dissenterPulls(queue.position, next.value);
+        }
+        if (pulled.status() == Pulled.Status.EMPTY) {
+            queue.pollEndMillis = now() + LONG_POLL_MILLIS;
+        } else {
+            receive(from, queue, next, pulled);
+        }
+    }
+
+    private void receive(ConsumerRequests from, Queue queue, Offset next, Pulled pulled) {
+        switch (pulled.status()) {
+            case FOUND -> {
+                for (long offset = next.value; offset < pulled.next() && !queue.isDropped; offset++) {
+                    queue.cache.add(new Offset(offset, next.reset));
+                }
+                queue.next = new Offset(pulled.next(), next.reset);
+            }
+            case EMPTY -> queue.memory = kind.isLite() || !queue.cache.isEmpty() ? queue.memory : next;
+            case REJECTED -> queue.dueMillis = now() + RETRY_MILLIS;
+            case MOVED -> move(from, queue, pulled.next());
+        }
+    }
+
+    private void move(ConsumerRequests from, Queue queue, long offset) {
+        if (kind.isLite()) {
+            queue.next = oracle.redirected(from.broker(), this, queue.position, offset);
+        } else if (kind != Kind.IGNORING && site.setup.release() == ResetSetup.Release.V4_9) {
+            drop(queue);
+            queue.movedTo = offset;
+            queue.dueMillis = now() + PAUSE_MILLIS;
+        } else if (kind != Kind.IGNORING) {
+            restart(from.broker(), queue, offset);
+            mustRebalance = true;
+        }
+    }
+
+    @Override
+    public void endLongPoll(int queueId) {
+        Queue queue = queues.get(queueId);
+        if (queue != null && queue.pollEndMillis >= 0) {
+            queue.pollEndMillis = now();
+        }
+    }
+
+    private void commit(Queue queue) {
+        if (broker != null && queue.memory != null) {
+            boolean isOneway = !kind.isLite() || !isRegistered || site.setup.bug() != ResetSetup.Bug.OLD_COMMIT_COUNTS;
+            broker.commit(client(), queue.position, queue.memory.value, isOneway);
+            oracle.committed(broker, this, queue, queue.memory);
+        }
+    }
+
+    private void pop() {
+        ConsumerRequests from = broker;
+        if (from != null && from.broker().isMaster() && !isBlocked) {
+            for (Position position : Position.ofGroup(ResetSimulation.GROUP)) {
+                from.pop(position, offset -> oracle.popped(from, position, offset));
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return id;
+    }
+}
