@@ -82,17 +82,18 @@ final class Gate {
      * Delays a request for as long as some other work takes, but no longer than the timeout.
      *
      * @param work starts the work and returns true, or returns false. It runs its argument when the work is done
-     * @return false if the caller must serve the request now
+     * @param afterWork serves the request if the work ends its wait
+     * @return false if the request was not delayed
      */
-    synchronized boolean delayFor(Predicate<Runnable> work, DelayedRequest request, long nowNanos) {
+    synchronized boolean delayFor(Predicate<Runnable> work, Runnable afterWork, DelayedRequest request, long nowNanos) {
         Waiting delayed = new Waiting(nowNanos + delayNanos, request);
-        return waiting.size() < WAITING_MAX && work.test(() -> serveIfOpen(delayed)) && waiting.add(delayed);
+        return waiting.size() < WAITING_MAX && work.test(() -> serveIfOpen(delayed, afterWork)) && waiting.add(delayed);
     }
 
     /** If the broker has become master meanwhile, the request goes on waiting, now for the load. */
-    private void serveIfOpen(Waiting delayed) {
-        if (mode == Mode.OPEN) {
-            delayed.end(true);
+    private void serveIfOpen(Waiting delayed, Runnable serve) {
+        if (mode == Mode.OPEN && delayed.request.getAndSet(null) != null) {
+            serve.run();
         }
     }
 

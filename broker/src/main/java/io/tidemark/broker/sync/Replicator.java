@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -116,22 +115,9 @@ public final class Replicator {
         return gate.delayUnlessOpen(request, context.environment.nanos());
     }
 
-    /** Like {@link #delay}, for a query of one position. A slave also delays the query while it asks Tidemark. */
-    public boolean delayQuery(String row, int queueId, DelayedRequest request) {
-        Predicate<Runnable> work = observes() || hasFailed() ? null : term.workBefore(row, queueId);
-        if (work == null) {
-            return delay(request);
-        }
-        boolean isDelayed = gate.delayFor(work, request, context.environment.nanos());
-        wakeStep();
-        return isDelayed;
-    }
-
-    /** Returns the offset that a query gets in place of the one in the broker's table, or null. */
-    public @Nullable Long offsetToServe(String row, int queueId) {
-        Term current = term;
-        current.starting(row, queueId);
-        return observes() ? null : current.served.get(row, queueId);
+    /** Begins a client's query of one position. */
+    public OffsetQuery query(String row, int queueId) {
+        return new OffsetQuery(context, gate, () -> term, !observes() && !hasFailed(), this::wakeStep, row, queueId);
     }
 
     /** Prepares a row for a POP request, which reads its offsets from the broker's table. */

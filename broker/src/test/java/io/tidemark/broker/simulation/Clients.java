@@ -80,7 +80,8 @@ final class Clients {
                 served.add(false);
             }
         };
-        if (broker.plugin == null || !broker.plugin.delayQuery(position.row(), position.queueId(), request)) {
+        if (broker.plugin == null
+                || !broker.plugin.query(position.row(), position.queueId()).delay(request)) {
             return true;
         }
         broker.interfere("delays a query");
@@ -97,7 +98,9 @@ final class Clients {
         if (plugin != null && pops) {
             plugin.beforePop(position.row());
         }
-        Long served = plugin == null || pops ? null : plugin.offsetToServe(position.row(), position.queueId());
+        Long served = plugin == null || pops
+                ? null
+                : plugin.query(position.row(), position.queueId()).offset();
         if (served != null) {
             broker.interfere("serves another offset");
         }

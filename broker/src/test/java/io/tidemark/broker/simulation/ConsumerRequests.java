@@ -2,6 +2,7 @@ package io.tidemark.broker.simulation;
 
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.FakeConsumers;
+import io.tidemark.broker.sync.OffsetQuery;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.reset.Resets;
@@ -44,12 +45,13 @@ record ConsumerRequests(SimulatedBroker broker) {
     }
 
     void query(Client client, Position position, LongConsumer response) {
+        OffsetQuery query = plugin().query(position.row(), position.queueId());
         Runnable serve = () -> {
-            Long served = plugin().offsetToServe(position.row(), position.queueId());
+            Long served = query.offset();
             plugin().resets().query(Sender.ofQuery(client), position.row(), position.queueId(), served);
             response.accept(served != null ? served : stored(position));
         };
-        if (!plugin().delayQuery(position.row(), position.queueId(), delayed(serve))) {
+        if (!query.delay(delayed(serve))) {
             serve.run();
         }
     }
@@ -94,7 +96,9 @@ record ConsumerRequests(SimulatedBroker broker) {
                 ? new Pulled(Pulled.Status.MOVED, assigned)
                 : offset > end
                         ? new Pulled(Pulled.Status.MOVED, end)
-                        : new Pulled(offset == end ? Pulled.Status.EMPTY : Pulled.Status.FOUND, Math.min(end, offset + BATCH));
+                        : new Pulled(
+                                offset == end ? Pulled.Status.EMPTY : Pulled.Status.FOUND,
+                                Math.min(end, offset + BATCH));
         broker.consumers.pulled.put(FakeConsumers.key(position.row(), position.queueId()), pulled.next);
         return pulled;
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,10 @@ class ReplicatorTest {
 
     /** Sends a query, and returns "served" with the offset that it got, or "rejected". */
     private CompletableFuture<String> query(Replicator replicator) {
+        return pass(replicator.query(ROW, 0));
+    }
+
+    private CompletableFuture<String> pass(OffsetQuery query) {
         CompletableFuture<String> result = new CompletableFuture<>();
         DelayedRequest request = new DelayedRequest() {
             @Override
@@ -52,7 +57,7 @@ class ReplicatorTest {
                 result.complete("rejected");
             }
         };
-        if (!replicator.delayQuery(ROW, 0, request)) {
+        if (!query.delay(request)) {
             request.serve();
         }
         return result.orTimeout(30, TimeUnit.SECONDS);
@@ -185,6 +190,44 @@ class ReplicatorTest {
         assertThat(replicator.statusFields()).containsEntry("tidemarkEpoch", "3");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQueryThatStraddlesAPromotionIsNotServedByTheUnloadedMaster(boolean hasPassed) {
+        broker.commit(ROW, 0, 80);
+        Replicator replicator =
+                new Replicator(broker, tidemark::connect, 60_000, Mode.FULL, new SystemEnvironment(log), log);
+        stepUntil(replicator, () -> tidemark.offset(ROW, 0) == 80);
+        broker.role = Role.SLAVE;
+        replicator.tick();
+        broker.commit(ROW, 0, 20);
+        OffsetQuery query = replicator.query(ROW, 0);
+        if (hasPassed) {
+            stepUntil(replicator, pass(query)::isDone);
+        }
+
+        broker.role = Role.master(1);
+        replicator.tick();
+
+        if (hasPassed) {
+            assertThat(query.offset()).isEqualTo(80);
+        } else {
+            CompletableFuture<String> result = pass(query);
+            assertThat(result).isNotDone();
+            stepUntil(replicator, result::isDone);
+            assertThat(result.join()).isEqualTo("served 80");
+        }
+        replicator.stop();
+        replicator.finish();
+    }
+
+    private static void stepUntil(Replicator replicator, BooleanSupplier isDone) {
+        await().pollInSameThread().until(() -> {
+            replicator.tick();
+            replicator.step();
+            return isDone.getAsBoolean();
+        });
+    }
+
     @Test
     void aCommitDuringShutdownSurvivesTheNextStart() {
         broker.commit(ROW, 0, 100);
@@ -265,7 +308,7 @@ class ReplicatorTest {
         tidemark.down = true;
         Replicator replicator = start(50, false);
         awaitState(replicator, "DETACHED");
-        assertThat(replicator.offsetToServe(ROW, 0)).isNull();
+        assertThat(replicator.query(ROW, 0).offset()).isNull();
 
         tidemark.down = false;
 

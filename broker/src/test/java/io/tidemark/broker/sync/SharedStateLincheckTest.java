@@ -84,7 +84,7 @@ class SharedStateLincheckTest {
         @Operation
         public void queryAtSlave() {
             unanswered.incrementAndGet();
-            gate.delayFor(done -> lookUp.getAndSet(done) != null, request, 0);
+            gate.delayFor(done -> lookUp.getAndSet(done) != null, request::serve, request, 0);
         }
 
         @Operation

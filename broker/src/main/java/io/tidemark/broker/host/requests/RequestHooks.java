@@ -8,6 +8,7 @@ import io.tidemark.broker.host.reports.Heartbeats;
 import io.tidemark.broker.host.resets.RocketMqConsumers;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.survivor.LookUps;
+import io.tidemark.broker.sync.OffsetQuery;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.Client;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  * work, on their own executors. A wrapper that must wait returns no response, and writes the response later.
  */
 public final class RequestHooks {
-    /** Up to this age, a query that is about to be served waits again. That leaves the time for a load within a client's timeout. */
-    private static final long WAIT_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
     private final BrokerController controller;
     private final Replicator replicator;
     private final LagTracker lag;
@@ -116,21 +113,14 @@ public final class RequestHooks {
         if (survivors != null) {
             survivors.queried(exchange);
         }
-        long startNanos = System.nanoTime();
+        OffsetQuery query = replicator.query(row, exchange.queueId());
         Exchange.Handler serve = same -> {
-            Long offset = replicator.offsetToServe(row, exchange.queueId());
+            Long offset = query.offset();
             resets.query(sender, row, exchange.queueId(), offset);
             return offset == null ? exchange.process() : OffsetResponses.offset(offset, null);
         };
         Exchange.Handler reject = same -> OffsetResponses.askAgain(exchange.request);
-        // A slave can be promoted while the query is on its way back to the executor.
-        Exchange.Handler resume = same ->
-                System.nanoTime() - startNanos < WAIT_AGAIN_NANOS && replicator.delay(exchange.delayed(serve, reject))
-                        ? null
-                        : serve.handle(exchange);
-        return replicator.delayQuery(row, exchange.queueId(), exchange.delayed(resume, reject))
-                ? null
-                : serve.handle(exchange);
+        return query.delay(exchange.delayed(serve, reject)) ? null : serve.handle(exchange);
     }
 
     /** Handles a request whose response is an offset of a queue. Seeks and the commands of admin tools begin with those. */
