@@ -149,7 +149,9 @@
                                 <param>io.tidemark.broker.sync.master.Merge</param>
                                 <param>io.tidemark.broker.sync.master.MergeReport</param>
                                 <param>io.tidemark.broker.sync.master.Preload</param>
+                                <param>io.tidemark.broker.sync.reset.*</param>
                                 <param>io.tidemark.broker.sync.slave.MasterCopies</param>
+                                <param>io.tidemark.broker.sync.slave.ServedResets</param>
                                 <param>io.tidemark.broker.sync.term.Standby</param>
                                 <param>io.tidemark.broker.survivor.*</param>
                             </targetClasses>
@@ -163,6 +165,7 @@
                             <excludedTestClasses>
                                 <param>*LincheckTest</param>
                                 <param>*.ReplicatorTest</param>
+                                <param>*.ResetSimulationTest</param>
                                 <param>*.SimulationTest</param>
                             </excludedTestClasses>
                             <jvmArgs>

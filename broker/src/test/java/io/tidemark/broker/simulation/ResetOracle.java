@@ -190,11 +190,15 @@ final class ResetOracle {
         world.trace(() -> consumer + " is sent to " + offset + " of " + position);
         Reset reset = latest.get(position);
         RunningConsumer.Queue queue = consumer.queues.get(position.queueId());
-        // RocketMQ redirects a long poll that waits at the load. That skips nothing, because the job has read to the end.
-        boolean isAtEnd = queue != null && queue.next != null && queue.next.value() == broker.store.queue(position).size();
+        // RocketMQ redirects a long poll that waits at the load. That skips nothing, because the job has read to the
+        // end.
+        boolean isAtEnd = queue != null
+                && queue.next != null
+                && queue.next.value() == broker.store.queue(position).size();
         if (consumer.kind == RunningConsumer.Kind.SEEKING
                 && reset != null
-                && (!broker.consumers.usesServerSide || (reset.millis < broker.startMillis ? !isAtEnd : reset.takenOn != null))) {
+                && (!broker.consumers.usesServerSide
+                        || (reset.millis < broker.startMillis ? !isAtEnd : reset.takenOn != null))) {
             world.fail(new Violation(Violation.Kind.SKIPS, "the seek of " + consumer + " is overridden"));
         }
         repeats.remove(queue);
@@ -255,15 +259,23 @@ final class ResetOracle {
             unloaded = broker.broker();
         }
         boolean isStored = broker.stored(queue.position) == commit.value();
-        world.trace(() -> consumer + " commits " + commit + " of " + queue.position + (isStored ? "" : ", which is dropped"));
+        world.trace(() ->
+                consumer + " commits " + commit + " of " + queue.position + (isStored ? "" : ", which is dropped"));
         if (commit.reset() == reset.id) {
             reset.descendants.add(commit.value());
+            if (isStored && queue.isDropped) {
+                requireOnce(reset, queue.position, commit.value());
+            }
             if (isStored) {
                 store(reset, broker, commit.value());
             }
             return;
         }
-        if (!reset.commits.isEmpty() && reset.commits.get(reset.commits.size() - 1).offset == commit.value() && isStored && queue.next != null && queue.next.value() == commit.value()) {
+        if (!reset.commits.isEmpty()
+                && reset.commits.get(reset.commits.size() - 1).offset == commit.value()
+                && isStored
+                && queue.next != null
+                && queue.next.value() == commit.value()) {
             // Two consumers have had the queue, and this one stands where the other has got from the reset.
             queue.next = new Offset(commit.value(), reset.id);
             return;
@@ -273,9 +285,13 @@ final class ResetOracle {
                 (same, last) -> last != null && last.commit.equals(commit) ? last : new Repeated(commit, world.millis));
         boolean hasTarget = queue.next != null && queue.next.reset() == reset.id;
         boolean waitsAtTarget = queue.next != null && hasTarget && queue.next.value() == reset.target;
-        if (hasTarget && commit.value() > reset.target && world.millis - repeated.sinceMillis >= 20_000 - RunningConsumer.COMMIT_MILLIS) {
+        if (hasTarget
+                && commit.value() > reset.target
+                && world.millis - repeated.sinceMillis >= 20_000 - RunningConsumer.COMMIT_MILLIS) {
             exempt(reset, Exemption.BLOCKED_LITE_PULL);
-        } else if (reset.takenOn != null && (!reset.takenOn.equals(broker.broker()) || reset.wasTakenOnSlave) && !waitsAtTarget) {
+        } else if (reset.takenOn != null
+                && (!reset.takenOn.equals(broker.broker()) || reset.wasTakenOnSlave)
+                && !waitsAtTarget) {
             exempt(reset, Exemption.OLD_COMMIT_AFTER_RESTART);
         }
     }
@@ -309,7 +325,11 @@ final class ResetOracle {
     void requireFollowed(RunningConsumer consumer) {
         for (RunningConsumer.Queue queue : consumer.queues.values()) {
             Reset reset = latest.get(queue.position);
-            if (reset != null && !reset.isOver && queue.next != null && queue.next.reset() != reset.id && queue.next.value() != reset.target) {
+            if (reset != null
+                    && !reset.isOver
+                    && queue.next != null
+                    && queue.next.reset() != reset.id
+                    && queue.next.value() != reset.target) {
                 throw new Violation(
                         Violation.Kind.RESET_NOT_FOLLOWED,
                         consumer + " has not followed the reset of " + queue.position + ", and nothing reports that");

@@ -38,7 +38,9 @@ record ResetScript(ResetSetup setup, List<Step> steps) {
         ResetSetup setup = new ResetSetup(
                 pick(List.of(Setup.Replication.NONE, Setup.Replication.MANUAL, Setup.Replication.CONTROLLER), random),
                 release,
-                kind == RunningConsumer.Kind.POP && release == ResetSetup.Release.V4_9 ? RunningConsumer.Kind.PUSH : kind,
+                kind == RunningConsumer.Kind.POP && release == ResetSetup.Release.V4_9
+                        ? RunningConsumer.Kind.PUSH
+                        : kind,
                 release == ResetSetup.Release.SERVER_SIDE || random.nextInt(4) != 0 ? 0 : 7,
                 bug);
         List<Step> steps = new ArrayList<>();
@@ -79,7 +81,11 @@ record ResetScript(ResetSetup setup, List<Step> steps) {
 
     private static void add(List<Step> steps, Action action, SplittableRandom random) {
         boolean isReset = action == Action.RESET || action == Action.RESET_BY_TOOL;
-        steps.add(new Step(action, isReset ? 5 * random.nextInt(21) : action == Action.PRODUCE ? 1 + random.nextInt(20) : random.nextInt(10)));
+        steps.add(new Step(
+                action,
+                isReset
+                        ? 5 * random.nextInt(21)
+                        : action == Action.PRODUCE ? 1 + random.nextInt(20) : random.nextInt(10)));
         if (random.nextInt(5) != 0) {
             steps.add(new Step(Action.PASS, 1 + random.nextInt(pick(List.of(10, 70, 250), random))));
         }
@@ -102,7 +108,8 @@ record ResetScript(ResetSetup setup, List<Step> steps) {
                 setup,
                 Arrays.stream(parts[1].split(",", -1))
                         .map(step -> step.trim().split(" ", -1))
-                        .map(step -> new Step(Action.valueOf(step[0]), step.length == 1 ? 0 : Integer.parseInt(step[1])))
+                        .map(step ->
+                                new Step(Action.valueOf(step[0]), step.length == 1 ? 0 : Integer.parseInt(step[1])))
                         .toList());
     }
 

@@ -5,8 +5,7 @@ package io.tidemark.broker.simulation;
  *
  * @param otherPauses for how many other topics and brokers a Java client pauses before it handles request 220
  */
-record ResetSetup(
-        Setup.Replication replication, Release release, RunningConsumer.Kind kind, int otherPauses, Bug bug) {
+record ResetSetup(Setup.Replication replication, Release release, RunningConsumer.Kind kind, int otherPauses, Bug bug) {
     /** RocketMQ's ways to deliver a reset. */
     enum Release {
         SERVER_SIDE,

@@ -54,13 +54,15 @@ final class ResetSimulation {
     final World world;
     final ResetOracle oracle;
     private final Map<Integer, RunningConsumer> consumers = new TreeMap<>();
-    private final Client monitor = new Client(new FakeConsumers.Link("monitor", false), null, Client.Style.UNKNOWN, Client.Language.JAVA);
+    private final Client monitor =
+            new Client(new FakeConsumers.Link("monitor", false), null, Client.Style.UNKNOWN, Client.Language.JAVA);
 
     /** Starts a site whose group has read half of its messages. */
     ResetSimulation(ResetSetup setup, @Nullable List<String> trace) {
         this.setup = setup;
         this.world = new World(
-                setup.replication() == Setup.Replication.NONE ? Setup.PLAIN : Setup.PLAIN.with(setup.replication()), trace);
+                setup.replication() == Setup.Replication.NONE ? Setup.PLAIN : Setup.PLAIN.with(setup.replication()),
+                trace);
         this.oracle = new ResetOracle(this);
         world.warnings = oracle::warned;
         startBrokers();
@@ -198,7 +200,9 @@ final class ResetSimulation {
     /** Only a clock could order the tool's reset and one that is on its way from Tidemark, so the operator waits for that. */
     private void resetByTool(int percent) {
         SimulatedBroker master = world.masterHost.broker;
-        if (master != null && oracle.isSettled() && (master.consumers.usesServerSide || !master.consumers.registered.isEmpty())) {
+        if (master != null
+                && oracle.isSettled()
+                && (master.consumers.usesServerSide || !master.consumers.registered.isEmpty())) {
             Map<Integer, Long> targets = new TreeMap<>();
             for (Position position : POSITIONS) {
                 targets.put(position.queueId(), target(position, percent));
@@ -227,7 +231,8 @@ final class ResetSimulation {
             if (world.tidemark.offset(position) != end || world.tidemark.isHeld(position)) {
                 throw new Violation(
                         Violation.Kind.REPEATS,
-                        "Tidemark still holds " + position + ", or has " + world.tidemark.offset(position) + " for " + end);
+                        "Tidemark still holds " + position + ", or has " + world.tidemark.offset(position) + " for "
+                                + end);
             }
         }
     }

@@ -38,7 +38,8 @@ class ResetSimulationTest {
     }
 
     private static String describe(long seed) {
-        return "-Dtidemark.test.seed=" + seed + "\n" + ResetScript.of(seed, ResetSetup.Bug.NONE).minimal().describe();
+        return "-Dtidemark.test.seed=" + seed + "\n"
+                + ResetScript.of(seed, ResetSetup.Bug.NONE).minimal().describe();
     }
 
     @ParameterizedTest

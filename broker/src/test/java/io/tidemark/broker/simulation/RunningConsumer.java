@@ -51,7 +51,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     record Offset(long value, int reset) {}
 
     /** A queue that the consumer has. */
-    final class Queue {
+    static final class Queue {
         final Position position;
         final Deque<Offset> cache = new ArrayDeque<>();
 
@@ -213,7 +213,9 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         for (Position position : Position.ofGroup(ResetSimulation.GROUP)) {
             Queue queue = queues.get(position.queueId());
             boolean isOwn = kind == Kind.SEEKING
-                    || (ids.isEmpty() ? queue != null : ids.get(position.queueId() % ids.size()).equals(id));
+                    || (ids.isEmpty()
+                            ? queue != null
+                            : ids.get(position.queueId() % ids.size()).equals(id));
             if (isOwn && queue == null) {
                 queues.put(position.queueId(), new Queue(position));
             } else if (!isOwn && queue != null) {
@@ -251,7 +253,8 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
             resumeMillis = now() + PAUSE_MILLIS;
             named.forEach(RunningConsumer::drop);
         } else if (now() >= resumeMillis) {
-            named.forEach(queue -> restart(request.sender, queue, Objects.requireNonNull(request.offsets.get(queue.position.queueId()))));
+            named.forEach(queue -> restart(
+                    request.sender, queue, Objects.requireNonNull(request.offsets.get(queue.position.queueId()))));
             requests.remove();
             resumeMillis = -1;
             mustRebalance = true;
@@ -266,6 +269,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     }
 
     private void restart(SimulatedBroker sender, Queue queue, long offset) {
+        queue.isDropped = true;
         queue.memory = oracle.told(sender, queue.position, offset);
         giveUp(queue);
     }
@@ -317,11 +321,17 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     }
 
     private void pull(ConsumerRequests from, Queue queue, Offset next) {
-        boolean wasLookedUp =
-                kind == Kind.SEEKING && connectedMillis - startMillis <= World.SLICE_MILLIS && site.setup.bug() != ResetSetup.Bug.SEEK_UNSEEN;
+        boolean wasLookedUp = kind == Kind.SEEKING
+                && connectedMillis - startMillis <= World.SLICE_MILLIS
+                && site.setup.bug() != ResetSetup.Bug.SEEK_UNSEEN;
         Sender sender = Sender.ofPull(client(), kind.isLite() ? Sender.Pull.LITE : Sender.Pull.PLAIN, wasLookedUp);
         Offset commit = kind.isLite() || from.broker().isSlave() ? null : queue.memory;
-        Pulled pulled = from.pull(sender, kind.isLite(), queue.position, next.value, commit == null ? ConsumerRequests.NO_COMMIT : commit.value);
+        Pulled pulled = from.pull(
+                sender,
+                kind.isLite(),
+                queue.position,
+                next.value,
+                commit == null ? ConsumerRequests.NO_COMMIT : commit.value);
         if (commit != null && pulled.status() != Pulled.Status.REJECTED) {
             oracle.committed(from, this, queue, commit);
         }

@@ -1,11 +1,11 @@
 package io.tidemark.broker.simulation;
 
-import java.util.function.Consumer;
 import io.tidemark.broker.sync.port.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

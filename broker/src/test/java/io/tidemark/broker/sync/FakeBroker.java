@@ -68,7 +68,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     volatile @Nullable Error roleFailure;
     /** If set, is thrown by {@link #isDispatched}. */
     volatile @Nullable Error logFailure;
-    /** If set, is thrown by {@link #reset} after it has moved the offsets. */
+    /** If set, is thrown after a reset has been assigned. */
     volatile @Nullable Error resetFailure;
 
     volatile boolean persisted;

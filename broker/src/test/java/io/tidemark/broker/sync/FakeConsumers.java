@@ -6,12 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** RocketMQ's ways to move consumers, in memory. The maps are by the result of {@link #key}. */
 public class FakeConsumers implements Consumers {
     public final Map<String, Long> assigned = new ConcurrentHashMap<>();
     public final Map<String, Long> pulled = new ConcurrentHashMap<>();
     public final List<Client> registered = new CopyOnWriteArrayList<>();
+
+    /** The requests 220, each like {@code a {0=100}}. */
+    public final List<String> sent = new CopyOnWriteArrayList<>();
+
+    public final AtomicInteger wakeUps = new AtomicInteger();
 
     public volatile boolean usesServerSide = true;
 
@@ -85,7 +91,9 @@ public class FakeConsumers implements Consumers {
     }
 
     @Override
-    public void endLongPolls(String row, int queueId) {}
+    public void endLongPolls(String row, int queueId) {
+        wakeUps.incrementAndGet();
+    }
 
     @Override
     public List<Client> registered(String row) {
@@ -94,7 +102,7 @@ public class FakeConsumers implements Consumers {
 
     @Override
     public void sendReset(Client client, String row, Map<Integer, Long> offsets) {
-        throw new AssertionError("unexpected request 220 to " + client.id);
+        sent.add(client.id + " " + offsets);
     }
 
     @Override

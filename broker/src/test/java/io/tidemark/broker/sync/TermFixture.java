@@ -30,7 +30,7 @@ public abstract class TermFixture {
     private final List<Running> started = new ArrayList<>();
     private long millis = 1_000_000;
 
-    final Environment environment = new Environment() {
+    public final Environment environment = new Environment() {
         private final Environment system = new SystemEnvironment(log);
 
         @Override

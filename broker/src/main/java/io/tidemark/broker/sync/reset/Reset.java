@@ -194,7 +194,8 @@ final class Reset {
         switch (reader.state) {
             case UNTOLD:
                 // A chooser that only passes the target on its way has not taken the reset.
-                if (offset == resume && (state != State.WAITING || (reader.chooses ? reader.jumpsTo(offset) : observes))) {
+                if (offset == resume
+                        && (state != State.WAITING || (reader.chooses ? reader.jumpsTo(offset) : observes))) {
                     pullsFrom(resume, reader, wasTakenUnseen, nowNanos);
                 } else if (observes && wasTakenUnseen) {
                     reader.tell(target, false, nowNanos);
@@ -275,9 +276,8 @@ final class Reset {
             sinceNanos = nowNanos;
         }
         // As in RocketMQ 5, a commit that is awaited is ignored only while the reset waits.
-        return observes || offset == target && state == State.WAITING || (sender.waits && state != State.WAITING)
-                ? Commit.STORE
-                : Commit.DROP;
+        boolean isStored = state == State.WAITING ? offset == target : sender.waits;
+        return observes || isStored ? Commit.STORE : Commit.DROP;
     }
 
     private void commitsWhileBehind(Reader reader, Sender sender, long offset, boolean isForced, long nowNanos) {

@@ -50,14 +50,22 @@ public final class Sender {
         return new Sender(isConsumer ? kindOfConsumer(client) : Kind.BYSTANDER, client, false, null);
     }
 
-    /** @param wasLookedUp whether the connection has asked the broker about this offset, as it does for a seek */
+    /**
+     * Classifies a pull.
+     *
+     * @param wasLookedUp whether the connection has asked the broker about this offset, as it does for a seek
+     */
     public static Sender ofPull(Client client, Pull pull, boolean wasLookedUp) {
         boolean chooses =
                 client.style != Client.Style.PUSH && (pull == Pull.MANUAL || (pull == Pull.LITE && wasLookedUp));
         return new Sender(chooses ? Kind.CHOOSER : kindOfConsumer(client), client, false, pull);
     }
 
-    /** @param isCommand whether the connection's earlier requests show the commit to be part of an admin tool's command */
+    /**
+     * Classifies a commit.
+     *
+     * @param isCommand whether the connection's earlier requests show the commit to be part of an admin tool's command
+     */
     public static Sender ofCommit(Client client, boolean isOneway, boolean isCommand) {
         Kind kind = !mayBeTool(client, isOneway) ? kindOfConsumer(client) : isCommand ? Kind.TOOL : Kind.CHOOSER;
         return new Sender(kind, client, !isOneway, null);

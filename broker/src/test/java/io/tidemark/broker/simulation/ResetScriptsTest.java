@@ -1,0 +1,64 @@
+package io.tidemark.broker.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Resets that have gone wrong, as scripts of the {@link ResetSimulation}. Each is played with all ways to deliver a reset. */
+class ResetScriptsTest {
+    enum Case {
+        A_STUCK_GROUPS_SKIP_OUTLASTS_A_RESTART(
+                ResetSetup.Bug.EARLY_COMMIT_COUNTS,
+                "NONE SERVER_SIDE PUSH 0: START_CONSUMER, BLOCK, PRODUCE 60, PASS 50, RESET 100, PASS 30, STOP_BROKER,"
+                        + " TIDEMARK_DOWN, START_BROKER, PASS 60, TIDEMARK_UP"),
+        A_REPLAY_ON_THE_SLAVE_IS_NOT_REPEATED(
+                ResetSetup.Bug.SLAVE_KEEPS_HOLD,
+                "MANUAL SERVER_SIDE PUSH 0: RESET 25, PASS 100, STOP_BROKER, PASS 50, START_CONSUMER, PASS 200"),
+        A_SEEK_AFTER_A_LOAD_STANDS(
+                ResetSetup.Bug.SEEK_UNSEEN,
+                "NONE SERVER_SIDE SEEKING 0: RESET 75, PASS 30, STOP_BROKER, START_BROKER, PASS 30, START_CONSUMER 2"),
+        MANY_PAUSES_RAISE_NO_ALARM(ResetSetup.Bug.PAUSES_UNKNOWN, "NONE V4_9 PUSH 7: START_CONSUMER 1, RESET 45"),
+        A_LITE_PULL_GROUP_RESTARTS_DURING_ITS_REPLAY(
+                ResetSetup.Bug.OLD_COMMIT_COUNTS,
+                "NONE SERVER_SIDE LITE_PULL 0: START_CONSUMER, PASS 150, RESET 25, PASS 8, START_CONSUMER"),
+        A_LATE_REQUEST_LEAVES_A_LATER_RESET(
+                ResetSetup.Bug.NONE,
+                "MANUAL V4_9 PUSH 7: START_CONSUMER 4, RESET 15, START_CONSUMER 7, PRODUCE 15, RESET 80, STOP_CONSUMER 1"),
+        A_LITE_PULL_GROUP_IS_RESET_TWICE(
+                ResetSetup.Bug.NONE,
+                "NONE CLIENT_SIDE LITE_PULL 0: START_CONSUMER 1, RESET_BY_TOOL 25, RESET 30, PASS 6, START_CONSUMER 9"),
+        A_JOB_OUTLIVES_ITS_BROKER(
+                ResetSetup.Bug.NONE, "NONE V4_9 SEEKING 0: START_CONSUMER 8, PASS 22, STOP_BROKER, RESET 15"),
+        A_POP_GROUP_IS_RESET_DURING_A_FAILOVER(
+                ResetSetup.Bug.NONE,
+                "CONTROLLER SERVER_SIDE POP 0: START_CONSUMER, PASS 50, KILL_BROKER, RESET 25, PROMOTE, PASS 50");
+
+        /** The defect with which the script fails as it is written. */
+        final ResetSetup.Bug bug;
+
+        final String text;
+
+        Case(ResetSetup.Bug bug, String text) {
+            this.bug = bug;
+            this.text = text;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theResetIsFollowedOnceOrReported(Case example) {
+        ResetScript written = ResetScript.parse(example.text);
+        ResetSetup setup = written.setup();
+        for (ResetSetup.Release release : ResetSetup.Release.values()) {
+            if (release == ResetSetup.Release.V4_9 && setup.kind() == RunningConsumer.Kind.POP) {
+                continue;
+            }
+            ResetScript script = new ResetScript(
+                    new ResetSetup(setup.replication(), release, setup.kind(), setup.otherPauses(), setup.bug()),
+                    written.steps());
+            assertThat(script.failure()).as(script::describe).isEmpty();
+        }
+        assertThat(written.with(example.bug).failure().isPresent()).isEqualTo(example.bug != ResetSetup.Bug.NONE);
+    }
+}
