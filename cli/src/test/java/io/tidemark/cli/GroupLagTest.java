@@ -58,6 +58,7 @@ class GroupLagTest {
                         null,
                         70L,
                         69L,
+                        null,
                         null));
         node.serves(
                 RequestCode.DESCRIBE_GROUP_LAG,
@@ -227,7 +228,8 @@ class GroupLagTest {
                 stranded,
                 null,
                 null,
-                "mixed-filters".equals(cause) ? List.of("A", "B\n") : null));
+                "mixed-filters".equals(cause) ? List.of("A", "B\n") : null,
+                null));
         GroupLagBody body = new GroupLagBody(
                 BILLING, offset < 0 ? List.of() : queue, Map.of(), "", 0, offset < 0 ? queue : List.of());
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());

@@ -85,6 +85,7 @@ final class OlderLag {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 }

@@ -83,6 +83,16 @@ class PastOffsetsTest {
         assertThat(node.table().values()).containsExactlyInAnyOrder(10L, 20L, 300L);
     }
 
+    @ParameterizedTest
+    @CsvSource({"--as-of 90m ago, true", "--as-of 50, true", "--shift -5, true", "--to-offset 5, false"})
+    void aPlanSaysIfItsTargetsMayDifferLater(String target, boolean mayDiffer) {
+        recorded(true);
+        String reset = "offsets reset --group billing --all-topics " + target;
+
+        assertThat(node.run(reset).err().contains("may differ")).isEqualTo(mayDiffer);
+        assertThat(node.run(reset + " --execute").err()).contains("Reset at").doesNotContain("may differ");
+    }
+
     @Test
     void anIncompleteHistoryIsNeverUsedSilently() {
         recorded(false);

@@ -31,7 +31,7 @@ class PlanWarningsTest {
     Path directory;
 
     PlanWarningsTest() {
-        node.lists(new BrokerListBody.Broker("broker-a", true, true, "127.0.0.1:1", 0, false, 1, 0, 0, 0));
+        node.lists(new BrokerListBody.Broker("broker-a", true, true, node.address(), 0, false, 1, 0, 0, 0));
         node.serves(
                 RequestCode.CHECK_BROKERS,
                 request -> new VerdictListBody(

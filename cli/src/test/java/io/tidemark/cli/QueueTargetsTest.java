@@ -31,10 +31,16 @@ class QueueTargetsTest {
     private volatile int readableQueues = 2;
     private volatile boolean isRocketMq4;
     private volatile boolean hasMovedStaticTopic;
+    private volatile String messageModel = "CLUSTERING";
 
     private final ScriptedNode broker = new ScriptedNode((request, peer) -> {
         if (request.code() == TOPIC_CONFIG || request.code() == ALL_TOPIC_CONFIGS) {
             peer.send(topicConfig(request));
+            return;
+        }
+        if (request.code() == RequestCode.GET_CONSUMER_CONNECTION_LIST) {
+            String consumers = "{\"connectionSet\":[{}],\"messageModel\":\"" + messageModel + "\"}";
+            peer.send(RemotingCommand.response(request, 0, null, ExtFields.EMPTY, consumers.getBytes(UTF_8)));
             return;
         }
         // As RocketMQ 5 does, a search after the last message returns the queue's end.
@@ -98,6 +104,16 @@ class QueueTargetsTest {
         node.run(RESET + target);
 
         assertThat(node.offset("broker-b", "orders", "billing", 0)).isEqualTo(offset);
+    }
+
+    @Test
+    void warnsOfABroadcastingGroupWhichHasNoPositions() {
+        claimed(broker.address().toString(), true);
+        messageModel = "BROADCASTING";
+
+        assertThat(node.run("offsets reset --group caches --topic orders --to-earliest")
+                        .err())
+                .containsPattern("Warning: .*caches.*broadcasting");
     }
 
     @ParameterizedTest

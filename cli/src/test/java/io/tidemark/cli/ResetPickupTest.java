@@ -1,99 +1,236 @@
 package io.tidemark.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.client.ScriptedNode;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.JsonBody;
+import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
-import io.tidemark.core.protocol.lag.GroupLagBody;
+import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a reset learns from an attached broker's reports: its consumers, and the queues without a position. */
+/** What a reset learns from an attached broker: its consumers, what became of the reset, and the queues without a position. */
 class ResetPickupTest {
+
+    private static final String PLAN = "offsets reset -g billing -t orders --shift 1";
+    private static final String RESET = PLAN + " --execute";
+    private static final String DESCRIBE = "groups describe billing";
+
+    private static final String FOLLOWED = "The reset was followed";
+    private static final String WAITING = "A reset is waiting";
+    private static final String LOST = "A reset was lost";
 
     private static final GroupLagSummary BILLING = OlderLag.summary(
             "billing", 1, 2, 1, 100_000, 100_000, GroupStatus.STALLED, 900L, 725_000L, 0, LagSeries.EMPTY);
 
+    private volatile int connectionsCode = ResponseCode.CONSUMER_NOT_ONLINE;
+    private volatile String connections = "";
+
     @AutoClose
-    private final TableNode node = new TableNode().with("broker-b", "orders", "billing", 0, 5);
+    private final ScriptedNode broker = new ScriptedNode((request, peer) -> peer.send(
+            RemotingCommand.response(request, connectionsCode, null, ExtFields.EMPTY, connections.getBytes(UTF_8))));
 
-    private final AtomicInteger readsAfterReset = new AtomicInteger();
+    @AutoClose
+    private final TableNode node =
+            new TableNode().with("broker-b", "orders", "billing", 0, 5).with("broker-b", "orders", "model", 0, 9);
 
-    private String reset(String target, long consumers, int readsWhileHeld) {
-        node.lists(new Broker("broker-b", false, true, "127.0.0.1:1", 1, false, 41, 0, 0, 0));
+    private final AtomicInteger readsAfterChange = new AtomicInteger();
+
+    ResetPickupTest() {
+        listsBroker(true);
+    }
+
+    private void listsBroker(boolean attached) {
+        node.lists(new Broker("broker-b", false, attached, broker.address().toString(), 1, false, 41, 0, 0, 0));
+    }
+
+    /** @param queue returns queue 0 for the number of the read after the change, from 1; or for 0 before it */
+    private void reports(IntFunction<Map<String, Object>> queue) {
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> {
-            boolean held = node.holds("broker-b", "orders", "billing", 0)
-                    && readsAfterReset.incrementAndGet() <= readsWhileHeld;
-            return new GroupLagBody(
-                            BILLING,
-                            List.of(queue(0, 5, held, consumers)),
-                            Map.of(),
-                            "",
-                            0,
-                            List.of(queue(1, -1, false, consumers)))
-                    .encode();
+            boolean changed = !Long.valueOf(5).equals(node.offset("broker-b", "orders", "billing", 0));
+            return JsonBody.encode(Map.of(
+                    "summary",
+                    BILLING,
+                    "positions",
+                    List.of(queue.apply(changed ? readsAfterChange.incrementAndGet() : 0)),
+                    "statuses",
+                    Map.of(),
+                    "next",
+                    "",
+                    "queuesWithoutOffset",
+                    List.of(queue("", "queueId", 1, "offset", -1))));
         });
-        CommandRun result = node.run("offsets reset -g billing -t orders --execute " + target);
+    }
+
+    /**
+     * @param state the reset's state, or "" if the node gives none
+     * @param members names and values that replace those of a running group's queue
+     */
+    private static Map<String, Object> queue(String state, Object... members) {
+        Map<String, Object> queue = new HashMap<>(
+                Map.of("broker", "broker-b", "topic", "orders", "offset", 6, "status", "LAGGING", "queueEnd", 2_000));
+        queue.putAll(Map.of("reportAgeMillis", 0, "consumers", 1, "client", "app\n1", "clientAddress", "host:5"));
+        if (!state.isEmpty()) {
+            queue.put("reset", Map.of("state", state, "client", "app\n1", "clientAddress", "host:5"));
+        }
+        for (int i = 0; i < members.length; i += 2) {
+            queue.put((String) members[i], members[i + 1]);
+        }
+        return queue;
+    }
+
+    private String run(String line) {
+        CommandRun result = node.run(line);
         assertThat(result.exitCode()).as(result.err()).isZero();
         return result.err();
     }
 
-    private static GroupLagBody.Position queue(int queueId, long offset, boolean held, long consumers) {
-        return new GroupLagBody.Position(
-                "broker-b",
-                "orders",
-                queueId,
-                offset,
-                held,
-                1,
-                GroupStatus.LAGGING,
-                0L,
-                2_000L,
-                1_995L,
-                1L,
-                1L,
-                null,
-                null,
-                consumers,
-                0L,
-                "app\n1",
-                "127.0.0.1:5",
-                null,
-                null,
-                null,
-                null,
-                null);
+    private void runs(String type, String model) {
+        connectionsCode = 0;
+        connections = """
+                {"connectionSet":[{"clientAddr":"host:5","clientId":"app","language":"JAVA","version":453}],\
+                "consumeType":"%s","messageModel":"%s","subscriptionTable":{}}""".formatted(type, model);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {RESET, DESCRIBE, "groups clone model billing --execute"})
+    void saysThatAResetWasFollowed(String command) {
+        reports(read -> read == 1 ? queue("waiting", "held", true) : queue("followed"));
+
+        assertThat(run(command)).contains(FOLLOWED).doesNotContain(WAITING, LOST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {RESET, DESCRIBE})
+    void namesTheAwaitedConsumerWhichMayOnlyPause(String command) {
+        reports(read -> queue("waiting", "held", true, "status", "STALLED", "cause", "reset-waiting"));
+
+        assertThat(run(command))
+                .containsOnlyOnce(WAITING)
+                .contains("the consumer app\\n1 at host:5 has not continued from offset 6", "Do not reset again")
+                .doesNotContain(FOLLOWED, LOST, "restart that", "restart the");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {RESET, DESCRIBE})
+    void doesNotWaitForAStoppedGroup(String command) {
+        reports(read -> queue("waiting", "held", true, "consumers", 0));
+
+        assertThat(run(command)).contains(WAITING, "no consumer is running").doesNotContain(FOLLOWED, "restart");
+        assertThat(readsAfterChange).hasValueLessThan(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {RESET, DESCRIBE})
+    void namesTheConsumerThatLostAReset(String command) {
+        reports(read -> queue("lost", "cause", "reset-lost"));
+
+        assertThat(run(command))
+                .containsOnlyOnce(LOST)
+                .contains("the consumer app\\n1 at host:5 ignored it", "Stop the group's consumers")
+                .doesNotContain(FOLLOWED, WAITING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"followed", "lost"})
+    void aReportFromBeforeTheResetDoesNotCount(String earlier) {
+        reports(read -> queue(earlier, "reportAgeMillis", 15_000));
+
+        assertThat(run(RESET)).contains("It is unknown whether").doesNotContain(FOLLOWED, LOST);
     }
 
     @Test
-    void namesTheConsumerThatDoesNotPickUpAReset() {
-        assertThat(reset("--shift 1", 1, Integer.MAX_VALUE))
-                .contains("has not been picked up yet for 1 position", "restart the consumer app\\n1 at 127.0.0.1:5.");
+    void anOlderPlugInLeavesTheOutcomeUnknown() {
+        reports(read -> queue("", "held", read == 1));
+
+        assertThat(run(RESET)).contains("It is unknown whether", "0.7.0").doesNotContain(FOLLOWED, WAITING, LOST);
     }
 
     @Test
-    void waitsUntilAResetIsPickedUp() {
-        assertThat(reset("--shift 1", 1, 1)).doesNotContain("picked up");
-        assertThat(readsAfterReset).hasValue(2);
+    void anOlderNodeStillShowsThatAResetWaits() {
+        reports(read -> queue("", "held", true));
+
+        assertThat(run(RESET)).contains(WAITING, "the consumer app\\n1 at host:5");
     }
 
     @Test
-    void doesNotWaitForAStoppedGroup() {
-        assertThat(reset("--shift 1", 0, Integer.MAX_VALUE)).doesNotContain("picked up");
-        assertThat(readsAfterReset).hasValue(1);
+    void aResetWaitsForADetachedBroker() {
+        listsBroker(false);
+        reports(read -> queue("followed"));
+
+        assertThat(run(RESET)).contains(WAITING + " for broker-b").doesNotContain(FOLLOWED);
+    }
+
+    @Test
+    void programsGetTheStateInTheLastColumns() {
+        reports(read -> queue("lost"));
+
+        assertThat(node.run(DESCRIBE + " -o json").out()).contains("\"reset\":\"lost\",\"resetClient\":\"app");
+        assertThat(node.run(DESCRIBE + " -o csv").out()).contains(",filters,reset,resetClient,resetClientAddress\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONSUME_PASSIVELY, BROADCASTING, broadcasting, at most one",
+        "CONSUME_ACTIVELY, BROADCASTING, broadcasting, at most one",
+        "CONSUME_ACTIVELY, CLUSTERING, lite pull, stop the group first"
+    })
+    void thePlanWarnsOfConsumersThatMayNotFollow(String type, String model, String kind, String advice) {
+        reports(read -> queue(""));
+        runs(type, model);
+
+        for (String plan : List.of(PLAN, "groups clone model billing")) {
+            String output = run(plan);
+            assertThat(output.lines().filter(line -> line.contains("Warning: ")))
+                    .as(output)
+                    .singleElement()
+                    .asString()
+                    .contains("billing", kind, advice);
+        }
+    }
+
+    @Test
+    void thePlanOfAPushGroupOrAStoppedOneHasNoWarning() {
+        reports(read -> queue(""));
+        assertThat(run(PLAN)).doesNotContain("Warning", "Could not");
+
+        runs("CONSUME_PASSIVELY", "CLUSTERING");
+        assertThat(run(PLAN)).doesNotContain("Warning", "Could not");
+    }
+
+    @Test
+    void thePlanNeedsNoBrokerButSaysWhatItCouldNotCheck() {
+        connectionsCode = 1;
+        reports(read -> queue("", "consumers", 0));
+        assertThat(run(PLAN)).doesNotContain("Could not");
+        assertThat(broker.requests()).isEmpty();
+
+        reports(read -> queue(""));
+        assertThat(run(PLAN)).contains("Could not ask broker-b", "this is the plan");
     }
 
     @Test
     void anOffsetCoversAGainedQueueAndAShiftNamesIt() {
-        assertThat(reset("--shift 1", 0, 0))
-                .contains("no position to shift: 1 queue (orders@billing@broker-b queue 1)");
-        reset("--to-offset 0", 0, 0);
-        assertThat(node.table().values()).containsExactly(0L, 0L);
+        reports(read -> queue("waiting", "held", true, "consumers", 0));
+
+        assertThat(run(RESET)).contains("no position to shift: 1 queue (orders@billing@broker-b queue 1)");
+        run("offsets reset -g billing -t orders --execute --to-offset 0");
+        assertThat(node.offset("broker-b", "orders", "billing", 0)).isZero();
+        assertThat(node.offset("broker-b", "orders", "billing", 1)).isZero();
     }
 }

@@ -6,10 +6,12 @@ import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.JsonBody;
+import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.ResponseCode;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,7 +20,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A blocking connection to a RocketMQ broker, for reading the bounds of its queues. {@link BrokerStatus#owner} is an
+ * A blocking connection to a RocketMQ broker, for reading the bounds of its queues and the kinds of its consumers. {@link BrokerStatus#owner} is an
  * attached broker's address. Thread-safe. A broken connection does not reconnect: open a new one.
  *
  * <p>A broker returns 0 for a queue that does not exist. The queue ids and offsets of a static topic are the physical ones of
@@ -59,6 +61,12 @@ public final class BrokerQueues implements AutoCloseable {
     }
 
     record TopicTable(@Nullable Map<String, TopicConfig> topicConfigTable) {}
+
+    /** A group's consumers. The kinds are those of the latest heartbeat. */
+    record Consumers(
+            @Nullable List<Object> connectionSet,
+            @Nullable String consumeType,
+            @Nullable String messageModel) {}
 
     private BrokerQueues(TidemarkConnection connection) {
         this.connection = connection;
@@ -184,6 +192,30 @@ public final class BrokerQueues implements AutoCloseable {
 
     private long search(String topic, int queueId, long millis) throws TidemarkException {
         return offset(SEARCH_OFFSET_BY_TIMESTAMP, queue(topic, queueId).add("timestamp", millis));
+    }
+
+    /** Returns whether a group has broadcasting consumers that are connected to the broker. */
+    public boolean isBroadcasting(String group) throws TidemarkException {
+        return consumers(group)
+                .filter(found -> "BROADCASTING".equals(found.messageModel()))
+                .isPresent();
+    }
+
+    /** Returns whether a group has lite pull or other pull consumers that are connected to the broker. */
+    public boolean hasPullConsumers(String group) throws TidemarkException {
+        return consumers(group)
+                .filter(found -> "CONSUME_ACTIVELY".equals(found.consumeType()))
+                .isPresent();
+    }
+
+    private Optional<Consumers> consumers(String group) throws TidemarkException {
+        return connection.ask(
+                Request.read(RequestCode.GET_CONSUMER_CONNECTION_LIST, ExtFields.of(FieldName.CONSUMER_GROUP, group)),
+                response -> response.hasCode(ResponseCode.CONSUMER_NOT_ONLINE)
+                        ? Optional.empty()
+                        : Optional.of(JsonBody.decode(response.body(), Consumers.class, "not a group's consumers"))
+                                .filter(found -> found.connectionSet() != null
+                                        && !found.connectionSet().isEmpty()));
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param name the broker's {@code brokerName}
  * @param defaultBroker whether this is the cluster's default broker, which position keys name as ""
- * @param attached whether the broker has written in the last 10 s; a running master writes at least once a second
+ * @param attached whether the broker has written in the last 10 s, and has not reported a clean stop; a running master writes at least once a second
  * @param owner the address of the process that holds the claim
  * @param epoch RocketMQ's master epoch or DLedger term; 0 if the broker has neither
  * @param acting whether the owner is a slave acting as master

@@ -136,6 +136,7 @@ public final class Lag {
     }
 
     private static PositionLag position(String group, GroupLagBody.Position at) {
+        Optional<GroupLagBody.Reset> reset = Optional.ofNullable(at.reset());
         return new Results.QueueLag(
                 PositionKey.of(at.broker(), at.topic(), group, at.queueId()),
                 at.offset(),
@@ -157,7 +158,10 @@ public final class Lag {
                 Optional.ofNullable(at.stranded()),
                 Optional.ofNullable(at.uncommitted()),
                 Optional.ofNullable(at.skipRepeats()),
-                List.copyOf(Objects.requireNonNullElse(at.filters(), List.of())));
+                List.copyOf(Objects.requireNonNullElse(at.filters(), List.of())),
+                reset.map(GroupLagBody.Reset::state),
+                reset.map(GroupLagBody.Reset::client),
+                reset.map(GroupLagBody.Reset::clientAddress));
     }
 
     private static Optional<Duration> duration(@Nullable Long millis) {

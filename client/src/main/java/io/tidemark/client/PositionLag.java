@@ -81,4 +81,16 @@ public sealed interface PositionLag permits Results.QueueLag {
 
     /** Returns the different filters of the topic's consumers, or an empty list if they agree. The consumers chose these texts. */
     List<String> filters();
+
+    /**
+     * Returns what has become of the position's latest reset: {@code waiting}, {@code followed} or {@code lost}. Newer nodes may add
+     * more. Empty if there is no recent reset, or the node or the broker's plug-in is too old to know.
+     */
+    Optional<String> reset();
+
+    /** Returns the id of the consumer for which the reset waits, or which has lost it. The consumer chose this text. */
+    Optional<String> resetClient();
+
+    /** Returns that consumer's address, as the broker sees it. */
+    Optional<String> resetClientAddress();
 }

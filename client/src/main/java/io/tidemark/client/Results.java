@@ -109,7 +109,10 @@ final class Results {
             Optional<Long> stranded,
             Optional<Long> uncommitted,
             Optional<Long> skipRepeats,
-            List<String> filters)
+            List<String> filters,
+            Optional<String> reset,
+            Optional<String> resetClient,
+            Optional<String> resetClientAddress)
             implements PositionLag {}
 
     record GroupPositions(

@@ -170,6 +170,17 @@ public final class Servers {
         return line.stream().map(Servers::quoted).collect(Collectors.joining(" "));
     }
 
+    /** Returns a next step's text, followed by its command for a shell, if it has one. */
+    public String step(String text, List<String> words) {
+        if (words.isEmpty()) {
+            return text;
+        } else if (words.get(0).equals("tidemark")) {
+            return text + " " + command(words.stream().skip(1).toArray(String[]::new));
+        }
+        return text + " sh bin/" + words.stream().map(Servers::quoted).collect(Collectors.joining(" "))
+                + " -n \"${NAMESRV_ADDR:?}\"";
+    }
+
     /** Returns a word as a shell reads it. */
     public static String quoted(String word) {
         return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";

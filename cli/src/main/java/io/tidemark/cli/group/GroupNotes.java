@@ -4,11 +4,13 @@ import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.ResetPickup;
 import io.tidemark.client.GroupLag;
 import io.tidemark.client.NextStep;
 import io.tidemark.client.PositionLag;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.report.ResetAdvice;
 import io.tidemark.core.report.Words;
 import java.util.List;
 import java.util.Locale;
@@ -57,19 +59,15 @@ record GroupNotes(Terminal terminal, Servers servers) {
     }
 
     void nextStep(NextStep step) {
-        List<String> words = step.command();
-        String[] arguments = words.stream().skip(1).toArray(String[]::new);
-        terminal.say(new FreeText(step.text()
-                        + (words.isEmpty()
-                                ? ""
-                                : words.get(0).equals("tidemark")
-                                        ? " " + servers.command(arguments)
-                                        : " sh bin/"
-                                                + words.stream()
-                                                        .map(Servers::quoted)
-                                                        .collect(Collectors.joining(" "))
-                                                + " -n \"${NAMESRV_ADDR:?}\""))
-                .toString());
+        terminal.say(new FreeText(servers.step(step.text(), step.command())).toString());
+    }
+
+    /** A reset that waits or was lost is among the next steps instead. */
+    void followedReset(List<PositionLag> positions) {
+        ResetAdvice.followed(positions.stream()
+                        .flatMap(position -> ResetPickup.queue(position).stream())
+                        .toList())
+                .ifPresent(terminal::say);
     }
 
     /** These queues are not positions, but they count in the group's lag. */

@@ -6,12 +6,14 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.ConsumerWarnings;
 import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.cli.plan.ReasonOption;
+import io.tidemark.cli.plan.ResetPickup;
 import io.tidemark.cli.plan.UndoAdvice;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.GroupClone;
@@ -100,8 +102,10 @@ final class GroupsCloneCommand implements Callable<Integer> {
                     moves.from(client.describeGroup(destination).positions());
             ChangePlan plan = ChangePlan.of(copied);
             // A clone also replaces the rows whose offsets are equal already.
-            AffectedBrokers brokers = AffectedBrokers.read(client, plan.isEmpty() ? plan : ChangePlan.ofEvery(copied));
+            ChangePlan replaced = plan.isEmpty() ? plan : ChangePlan.ofEvery(copied);
+            AffectedBrokers brokers = AffectedBrokers.read(client, replaced);
             brokers.report(terminal, AffectedBrokers.Change.CLONE);
+            new ConsumerWarnings(client, terminal, ConsumerWarnings.Connector.PLAIN).print(brokers, replaced, false);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
             if (plans.approves(terminal, plan, brokers)) {
                 ChangeAnswer response = client.operation(reason.text())
@@ -109,6 +113,7 @@ final class GroupsCloneCommand implements Callable<Integer> {
                 terminal.say("Set " + ChangePlan.count(response.changed(), "position") + " at revision "
                         + response.revision() + ".");
                 undo.print(response.revision());
+                ResetPickup.await(client, terminal, servers, brokers, replaced);
             }
         }
         return ExitCode.DONE;

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         name = "describe",
         description = {
             "Shows all offsets of a group, with their status and lag.",
-            "Covers every topic and broker, and shows which positions are held after a reset. Exits "
+            "Covers every topic and broker, and says whether a recent reset was followed, is waiting or was lost. Exits "
                     + "with code 5 if the group has no offsets."
         },
         footerHeading = "%nExample:%n",
@@ -126,6 +126,7 @@ final class GroupsDescribeCommand implements Callable<Integer> {
         GroupNotes notes = new GroupNotes(terminal, servers);
         if (output.forPeople()) {
             notes.total(lag.group());
+            notes.followedReset(lag.positions());
             lag.nextSteps().forEach(notes::nextStep);
             if (selected.stream().anyMatch(position -> position.lag().isEmpty())) {
                 terminal.say(LagCells.UNKNOWN);

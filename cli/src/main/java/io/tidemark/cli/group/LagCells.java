@@ -52,7 +52,10 @@ final class LagCells {
                         "stranded",
                         "uncommitted",
                         "skipRepeats",
-                        "filters"));
+                        "filters",
+                        "reset",
+                        "resetClient",
+                        "resetClientAddress"));
     }
 
     /** A table shows the lag in time as text such as {@code 12m5s}, and leaves out what its status and notes say. */
@@ -98,6 +101,9 @@ final class LagCells {
             cells.add(position.uncommitted().orElse(null));
             cells.add(position.skipRepeats().orElse(null));
             cells.add(position.filters().isEmpty() ? null : new FreeText(String.join("; ", position.filters())));
+            cells.add(position.reset().orElse(null));
+            cells.add(position.resetClient().map(FreeText::new).orElse(null));
+            cells.add(position.resetClientAddress().map(FreeText::new).orElse(null));
         }
         return cells;
     }

@@ -10,6 +10,7 @@ import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.BatchedCommits;
 import io.tidemark.cli.plan.Batches;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.ConsumerWarnings;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PresentOffsets;
@@ -116,6 +117,7 @@ public final class UndoCommand implements Callable<Integer> {
                             .map(PlannedMove::key)
                             .toList());
             bounds.warn();
+            new ConsumerWarnings(client, terminal, ConsumerWarnings.Connector.PLAIN).print(brokers, plan, false);
             if (plans.admits(terminal, brokers.objection(), "Nothing")
                     && plans.admits(terminal, incomplete.objection(terminal, shortfall(operation)), "Nothing")
                     && !plan.isEmpty()
@@ -230,6 +232,6 @@ public final class UndoCommand implements Callable<Integer> {
             brokers.reportHold(terminal);
         }
         advice.print(last);
-        ResetPickup.await(client, terminal, brokers, plan);
+        ResetPickup.await(client, terminal, servers, brokers, plan);
     }
 }

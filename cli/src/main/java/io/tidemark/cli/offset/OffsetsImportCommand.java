@@ -9,6 +9,7 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.BatchedCommits;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.ConsumerWarnings;
 import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PositionChoice;
@@ -129,6 +130,9 @@ final class OffsetsImportCommand implements Callable<Integer> {
             QueueBounds bounds = new QueueBounds(client, terminal, brokers, plan);
             plans.show(terminal, plan.within(bounds), reset ? plan.moves() : plan.backwards());
             bounds.warn();
+            if (reset) {
+                new ConsumerWarnings(client, terminal, ConsumerWarnings.Connector.PLAIN).print(brokers, plan, false);
+            }
             GroupSuggestion.offerForNew(client, terminal, plan);
             boolean approved = plans.admits(terminal, brokers.objection(), "Nothing")
                     && plans.admits(terminal, objection(file, plan), "Nothing")
@@ -170,7 +174,7 @@ final class OffsetsImportCommand implements Callable<Integer> {
             }
             undo.print(result.revision());
             if (reset) {
-                ResetPickup.await(client, terminal, brokers, plan);
+                ResetPickup.await(client, terminal, servers, brokers, plan);
             }
         }
         if (result.overtaken() > 0) {

@@ -10,6 +10,7 @@ import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.BatchedCommits;
 import io.tidemark.cli.plan.Batches;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.ConsumerWarnings;
 import io.tidemark.cli.plan.GroupSelection;
 import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.PlanOptions;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Option;
             "Moves a group's positions and holds them there.",
             "The reset is atomic. A position is held until a consumer reads it: until then, commits to "
                     + "it are rejected, so a running consumer cannot undo the reset. A broker that is attached through the broker"
-                    + " plug-in passes the reset on to running consumers. The command waits up to 5 s for that, and names those that have not picked it up."
+                    + " plug-in passes the reset on to running consumers. The command waits up to 7 s, and says whether the reset was followed, is waiting or was lost."
                     + " The consumers of other brokers need a restart."
                     + " Moves all queues of a topic, or only those in --queue; --all-topics covers all topics. --match and --idle select several groups instead of --group.",
             "Without --broker, --to-offset and --shift apply to the default broker, or else to the brokers that have a"
@@ -141,6 +142,13 @@ final class OffsetsResetCommand implements Callable<Integer> {
             } else {
                 plans.show(terminal, plan, plan.moves());
             }
+            new ConsumerWarnings(client, terminal, (address, timeout) -> brokerAccess.open(address, timeout, terminal))
+                    .print(brokers, plan, target.inQueue().isPresent());
+            if (!plans.execute()) {
+                target.variation()
+                        .ifPresent(why ->
+                                terminal.say("The targets of --execute may differ from this plan: " + why + "."));
+            }
             String objection = incomplete.objection(
                     terminal, past.map(PastOffsets::shortfall).orElse(""));
             if (plans.admits(terminal, brokers.objection(), "Nothing")
@@ -150,7 +158,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
                 terminal.say("Reset at revision " + revision + ".");
                 brokers.reportHold(terminal);
                 undo.print(revision);
-                ResetPickup.await(client, terminal, brokers, plan);
+                ResetPickup.await(client, terminal, servers, brokers, plan);
             }
         }
         return ExitCode.DONE;

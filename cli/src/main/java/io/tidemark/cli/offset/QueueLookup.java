@@ -7,6 +7,7 @@ import io.tidemark.cli.exit.FailureReport;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.client.BrokerList;
@@ -230,8 +231,7 @@ final class QueueLookup {
 
     private static ServerAddress address(BrokerStatus broker) throws CommandFailedException {
         try {
-            // RocketMQ joins brokerIP1 and the port without brackets, also for an IPv6 address.
-            return ServerAddress.parse(broker.owner().replaceFirst("^([^\\[]*:.*):([0-9]+)$", "[$1]:$2"));
+            return AffectedBrokers.address(broker);
         } catch (IllegalArgumentException e) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
@@ -242,11 +242,9 @@ final class QueueLookup {
     }
 
     private static CommandFailedException lookupFailed(BrokerStatus broker, TidemarkException cause) {
-        // The client's remedy follows the cause in parentheses, and is meant for Tidemark's nodes.
-        String failure = String.valueOf(cause.getMessage()).replaceFirst("\\): (if the|the|check that a) node.*", ")");
         return new CommandFailedException(
                 FailureReport.exitCode(cause),
-                "cannot look up offsets on " + broker.name() + ": " + new FreeText(failure)
+                "cannot look up offsets on " + broker.name() + ": " + new FreeText(AffectedBrokers.failure(cause))
                         + ". Nothing was changed. This host must be able to reach " + new FreeText(broker.owner())
                         + ". A broker with ACL needs --broker-access-key. One that enforces TLS needs --broker-tls-ca, and may need --broker-tls-cert and --broker-tls-key.",
                 cause);

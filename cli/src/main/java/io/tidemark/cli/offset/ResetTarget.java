@@ -88,6 +88,19 @@ final class ResetTarget {
         return Optional.ofNullable(toDatetime).map(time -> QueueTarget.at("--to-datetime", time));
     }
 
+    /** Returns why a later run may compute other targets, or empty if they are fixed. */
+    Optional<String> variation() {
+        if (asOf != null) {
+            return Optional.of(
+                    "it reads the history again, which may then give an older offset for a position that has moved. A relative time moves too");
+        } else if (shift != null) {
+            return Optional.of("it shifts the offsets that the positions have then");
+        } else if (byDuration != null) {
+            return Optional.of("it counts the duration back from that moment");
+        }
+        return toLatest ? Optional.of("it also skips the messages that arrive until then") : Optional.empty();
+    }
+
     Optional<Path> fromFile() {
         return Optional.ofNullable(fromFile);
     }

@@ -3,6 +3,7 @@ package io.tidemark.cli.plan;
 import io.tidemark.cli.connect.Site;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerStatus;
+import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Claim;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -123,6 +125,45 @@ public final class AffectedBrokers {
     boolean isAttached(PositionKey key) {
         return withPlugin.stream()
                 .anyMatch(broker -> broker.attached() && RowKey.isOfBroker(key.row(), keyName(broker)));
+    }
+
+    /** Returns the names of the detached brokers that have any of these positions. */
+    List<String> detachedNames(List<PositionKey> keys) {
+        return withPlugin.stream()
+                .filter(broker -> !broker.attached()
+                        && keys.stream().anyMatch(key -> RowKey.isOfBroker(key.row(), keyName(broker))))
+                .map(BrokerStatus::name)
+                .toList();
+    }
+
+    /** Returns one attached broker for each group whose offsets a plan sets there. A consumer registers with all brokers of its topics. */
+    Map<String, BrokerStatus> attachedByGroup(ChangePlan plan) {
+        Map<String, BrokerStatus> attached = new HashMap<>();
+        withPlugin.stream().filter(BrokerStatus::attached).forEach(broker -> attached.put(keyName(broker), broker));
+        Map<String, BrokerStatus> byGroup = new TreeMap<>();
+        for (PlannedMove move : plan.moves()) {
+            BrokerStatus broker = attached.get(RowKey.broker(move.key().row()));
+            if (broker != null && move.to() != null) {
+                byGroup.putIfAbsent(RowKey.group(move.key().row()), broker);
+            }
+        }
+        return byGroup;
+    }
+
+    /**
+     * Returns the address of a broker's master.
+     *
+     * @throws IllegalArgumentException if the broker reports an invalid one
+     */
+    public static ServerAddress address(BrokerStatus broker) {
+        // RocketMQ joins brokerIP1 and the port without brackets, also for an IPv6 address.
+        return ServerAddress.parse(broker.owner().replaceFirst("^([^\\[]*:.*):([0-9]+)$", "[$1]:$2"));
+    }
+
+    /** Returns why a request to a broker has failed. */
+    public static String failure(Exception cause) {
+        // The client's remedy follows the cause in parentheses, and is meant for Tidemark's nodes.
+        return String.valueOf(cause.getMessage()).replaceFirst("\\): (if the|the|check that a) node.*", ")");
     }
 
     /** Prints when and how the change reaches the brokers that use the plug-in, unless the plan has an objection. */

@@ -1,5 +1,6 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.PositionLag;
@@ -7,20 +8,30 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.lag.ResetState;
+import io.tidemark.core.report.ResetAdvice;
+import io.tidemark.core.report.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Waits briefly for running consumers to pick up a reset on attached brokers, and names those that do not. RocketMQ 5
- * delivers a reset with the next pull, and a consumer whose cache is full sends none. The plug-in releases a position's
- * hold once the reset is picked up.
+ * Waits briefly for the attached brokers to report what has become of a reset that was just made, and prints whether it was
+ * followed, waits or was lost. Used for one change.
  */
 public final class ResetPickup {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** Time for a change to reach its broker, and for the broker's report to arrive. An earlier report may be about an earlier reset. */
+    private static final Duration TRANSIT = Duration.ofSeconds(1);
+
+    /** Enough for one report after {@link #TRANSIT}. Brokers report every 5 s. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(7);
+
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     /** Each group costs one read per poll. */
@@ -28,85 +39,144 @@ public final class ResetPickup {
 
     private static final int NAMED_MAX = 5;
 
-    private ResetPickup() {}
+    private final TidemarkClient client;
+    private final Terminal terminal;
+    private final Servers servers;
+    private final long changedNanos = System.nanoTime();
 
-    /** Prints the outcome. A check that fails is reported, and does not fail the command, whose change is made. */
-    public static void await(TidemarkClient client, Terminal terminal, AffectedBrokers brokers, ChangePlan plan) {
-        Set<PositionKey> keys = plan.moves().stream()
-                .filter(move -> move.to() != null && brokers.isAttached(move.key()))
-                .map(PlannedMove::key)
-                .collect(Collectors.toSet());
-        List<String> groups = groups(List.copyOf(keys));
-        if (groups.size() > GROUPS_MAX) {
-            terminal.say(
-                    "Checking the consumers of the first " + GROUPS_MAX + " groups. For the others, 'tidemark groups"
-                            + " describe' shows a position as held until a consumer has picked up the reset.");
-            groups = groups.subList(0, GROUPS_MAX);
+    /** One position as it was last read. {@code isCurrent} is whether its broker has reported since the change. */
+    private record Outcome(PositionLag position, boolean isCurrent) {
+        Optional<ResetAdvice.Queue> known() {
+            return isCurrent || position.held() ? queue(position) : Optional.empty();
         }
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        try {
-            List<PositionLag> waiting = waiting(client, groups, keys);
-            while (!waiting.isEmpty() && System.nanoTime() - deadline < 0) {
-                Thread.sleep(PAUSE.toMillis());
-                waiting = waiting(
-                        client, groups(waiting.stream().map(PositionLag::key).toList()), keys);
+
+        /** Whether a later read may have a better result. */
+        boolean isOpen() {
+            if (position.unknownFor().isPresent()) {
+                return false;
+            } else if (!isCurrent && !position.held()) {
+                return true;
             }
-            if (!waiting.isEmpty()) {
-                report(terminal, waiting);
-            }
-        } catch (TidemarkException e) {
-            terminal.say("Could not check that consumers have picked up the change: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            terminal.say("Interrupted while waiting for consumers to pick up the change.");
+            // Consumers behind a proxy are not counted.
+            boolean runs = position.consumers()
+                    .map(online -> online > 0)
+                    .orElse(position.clientAddress().isPresent());
+            return runs
+                    && known().filter(queue -> queue.state() == ResetState.WAITING)
+                            .isPresent();
         }
     }
 
-    private static List<String> groups(List<PositionKey> keys) {
-        return keys.stream()
-                .map(key -> RowKey.group(key.row()))
-                .distinct()
-                .sorted()
+    private ResetPickup(TidemarkClient client, Terminal terminal, Servers servers) {
+        this.client = client;
+        this.terminal = terminal;
+        this.servers = servers;
+    }
+
+    /** Prints the outcome. A check that fails is reported, and does not fail the command, whose change is made. */
+    public static void await(
+            TidemarkClient client, Terminal terminal, Servers servers, AffectedBrokers brokers, ChangePlan plan) {
+        List<PositionKey> keys = plan.moves().stream()
+                .filter(move -> move.to() != null)
+                .map(PlannedMove::key)
+                .toList();
+        List<String> detached = brokers.detachedNames(keys);
+        if (!detached.isEmpty()) {
+            terminal.say("A reset is waiting for " + Words.some(detached) + " to attach again.");
+        }
+        try {
+            new ResetPickup(client, terminal, servers)
+                    .await(keys.stream().filter(brokers::isAttached).toList(), detached.isEmpty());
+        } catch (TidemarkException e) {
+            terminal.say("Could not check that consumers have followed the change: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            terminal.say("Interrupted while waiting for consumers to follow the change.");
+        }
+    }
+
+    /** Returns a position's reset, or empty if none is known. */
+    public static Optional<ResetAdvice.Queue> queue(PositionLag position) {
+        PositionKey key = position.key();
+        boolean hasState = position.reset().isPresent();
+        return Optional.ofNullable(ResetState.of(
+                        position.reset().orElse(null),
+                        position.held(),
+                        position.cause().orElse(null)))
+                .map(state -> new ResetAdvice.Queue(
+                        state,
+                        ResetAdvice.name(RowKey.broker(key.row()), RowKey.topic(key.row()), key.queueId()),
+                        position.offset(),
+                        position.consumers().orElse(null),
+                        (hasState ? position.resetClient() : position.client()).orElse(null),
+                        (hasState ? position.resetClientAddress() : position.clientAddress()).orElse(null)));
+    }
+
+    /** @param isWhole whether no other part of the change is known to wait */
+    private void await(List<PositionKey> keys, boolean isWhole) throws TidemarkException, InterruptedException {
+        TreeMap<String, Set<PositionKey>> groups = keys.stream()
+                .collect(Collectors.groupingBy(key -> RowKey.group(key.row()), TreeMap::new, Collectors.toSet()));
+        boolean hasSeveral = groups.size() > 1;
+        if (groups.size() > GROUPS_MAX) {
+            terminal.say("Checking the consumers of the first " + GROUPS_MAX
+                    + " groups. For the others, use 'tidemark groups describe'.");
+        }
+        Map<String, List<Outcome>> outcomes = new TreeMap<>();
+        List<String> open =
+                new ArrayList<>(groups.keySet().stream().limit(GROUPS_MAX).toList());
+        while (true) {
+            for (String group : open) {
+                outcomes.put(group, read(group, groups.getOrDefault(group, Set.of())));
+            }
+            open.removeIf(
+                    group -> outcomes.getOrDefault(group, List.of()).stream().noneMatch(Outcome::isOpen));
+            if (open.isEmpty() || sinceChange().compareTo(TIMEOUT) >= 0) {
+                break;
+            }
+            Thread.sleep(PAUSE.toMillis());
+        }
+        outcomes.forEach((group, its) -> report(group, hasSeveral ? group + ": " : "", its, isWhole));
+    }
+
+    private Duration sinceChange() {
+        return Duration.ofNanos(System.nanoTime() - changedNanos);
+    }
+
+    private List<Outcome> read(String group, Set<PositionKey> keys) throws TidemarkException {
+        // Taken before the read, so that a slow response makes no report seem newer.
+        Duration ageMax = sinceChange().minus(TRANSIT);
+        return client.lag().group(group).stream()
+                .flatMap(found -> found.positions().stream())
+                .filter(position -> keys.contains(position.key()))
+                .map(position -> new Outcome(
+                        position,
+                        position.reportAge()
+                                .filter(age -> age.compareTo(ageMax) <= 0)
+                                .isPresent()))
                 .toList();
     }
 
-    /** Returns the positions that are still held, and have a consumer: a connected one, or one behind a proxy. */
-    private static List<PositionLag> waiting(TidemarkClient client, List<String> groups, Set<PositionKey> keys)
-            throws TidemarkException {
-        List<PositionLag> waiting = new ArrayList<>();
-        for (String group : groups) {
-            client.lag().group(group).stream()
-                    .flatMap(found -> found.positions().stream())
-                    .filter(position -> position.held() && keys.contains(position.key()))
-                    .filter(position -> position.consumers()
-                            .map(online -> online > 0)
-                            .orElse(position.clientAddress().isPresent()))
-                    .forEach(waiting::add);
+    private void report(String group, String prefix, List<Outcome> outcomes, boolean isWhole) {
+        List<ResetAdvice.Queue> known =
+                outcomes.stream().flatMap(outcome -> outcome.known().stream()).toList();
+        List<Outcome> unknown =
+                outcomes.stream().filter(outcome -> outcome.known().isEmpty()).toList();
+        ResetAdvice.steps(group, known)
+                .forEach(step ->
+                        terminal.say(new FreeText(prefix + servers.step(step.text(), step.command())).toString()));
+        if (!unknown.isEmpty()) {
+            List<PositionKey> keys =
+                    unknown.stream().map(outcome -> outcome.position().key()).toList();
+            terminal.say("It is unknown whether consumers have followed the reset of "
+                    + ChangePlan.count(keys.size(), "position") + " (" + ChangePlan.names(keys, NAMED_MAX) + "). "
+                    + (unknown.stream().allMatch(Outcome::isCurrent)
+                            ? "The broker's report does not say; a plug-in or node of 0.7.0 or older never does."
+                            : "The broker has not reported since the change."));
+        } else if (isWhole) {
+            ResetAdvice.followed(known).ifPresent(text -> terminal.say(prefix + text));
         }
-        return waiting;
-    }
-
-    private static void report(Terminal terminal, List<PositionLag> waiting) {
-        terminal.say("The change is stored. After " + TIMEOUT.toSeconds() + " s, it has not been picked up yet for "
-                + ChangePlan.count(waiting.size(), "position") + " ("
-                + ChangePlan.names(waiting.stream().map(PositionLag::key).toList(), NAMED_MAX)
-                + "). Some clients take 30 s. One that has stopped pulling, such as an ordered consumer that retries a"
-                + " message, may need a restart.");
-        List<String> consumers =
-                waiting.stream().map(ResetPickup::consumer).distinct().toList();
-        terminal.say("If 'tidemark groups describe' still shows a position as held after 30 s, restart "
-                + consumers.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
-                + (consumers.size() > NAMED_MAX ? " and " + (consumers.size() - NAMED_MAX) + " more." : "."));
-    }
-
-    private static String consumer(PositionLag position) {
-        if (position.client().isEmpty() && position.clientAddress().isEmpty()) {
-            return "any running consumer of " + RowKey.group(position.key().row());
+        if (outcomes.stream().anyMatch(Outcome::isOpen)) {
+            terminal.say("To check again: " + servers.command("groups", "describe", group));
         }
-        return "the consumer"
-                + position.client().map(id -> " " + new FreeText(id)).orElse("")
-                + position.clientAddress()
-                        .map(address -> " at " + new FreeText(address))
-                        .orElse("");
     }
 }

@@ -23,7 +23,7 @@ public record BrokerListBody(boolean supported, List<Broker> brokers) {
      *
      * @param broker the broker's name; never empty, because the default broker has its configured name here
      * @param defaultBroker whether this is the default broker, whose positions name no broker
-     * @param attached whether the broker has written recently
+     * @param attached whether the broker has written recently, and has not reported a clean stop
      * @param owner the address of the process that holds the claim
      * @param epoch RocketMQ's master epoch or DLedger term; 0 if the broker has neither
      * @param acting whether the owner is a slave acting as master
@@ -101,6 +101,25 @@ public record BrokerListBody(boolean supported, List<Broker> brokers) {
                     skipped,
                     unseenChanges,
                     value,
+                    noticeKind,
+                    notice,
+                    noticeAgeMillis);
+        }
+
+        /** Returns a copy that is not attached. */
+        public Broker detached() {
+            return new Broker(
+                    broker,
+                    defaultBroker,
+                    false,
+                    owner,
+                    epoch,
+                    acting,
+                    token,
+                    lastWriteAgeMillis,
+                    skipped,
+                    unseenChanges,
+                    observing,
                     noticeKind,
                     notice,
                     noticeAgeMillis);

@@ -5,15 +5,18 @@ import io.tidemark.core.protocol.lag.GroupLagBody.Position;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagCause;
+import io.tidemark.core.protocol.lag.ResetState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,7 @@ public final class GroupAdvice {
         GroupAdvice advice = new GroupAdvice(pages.get(0).summary(), defaultBroker);
         advice.explainSilence(queues);
         advice.explainCauses(queues);
+        advice.explainResets(queues);
         advice.explainStatus(queues);
         advice.explainLosses();
         return advice.steps;
@@ -134,10 +138,9 @@ public final class GroupAdvice {
             case NEVER_READ ->
                 add("No consumer has committed an offset in " + named
                         + ". Check the consumers' allocation strategy, and look for a blocked listener.");
-            case RESET_WAITING ->
-                add("A reset is waiting in " + named + ": " + consumer + " has not continued from "
-                        + first.map(queue -> "offset " + queue.offset()).orElse("it")
-                        + ". If this lasts 30 s, restart that consumer. Another reset could drop a healthy message.");
+            case RESET_WAITING, RESET_LOST -> {
+                // See explainResets.
+            }
             case STALE_LOCK ->
                 add(
                         "The lock of " + named + " belongs to " + consumer
@@ -182,16 +185,41 @@ public final class GroupAdvice {
                         "The group's consumers now broadcast, and keep their offsets themselves. The lag in " + topic
                                 + " is that of old offsets. To plan removing them:",
                         topic);
-            case RESET_LOST ->
-                add(
-                        "A reset was lost in " + named
-                                + ": the consumer ignored it, and continued from its own offset. Stop the group's consumers, and reset it again. For the offsets:",
-                        "tidemark",
-                        "offsets",
-                        "history",
-                        "--group",
-                        summary.group());
         }
+    }
+
+    /** A reset can also wait where no message does, so its state decides, and not the cause. */
+    private void explainResets(List<Position> queues) {
+        List<ResetAdvice.Queue> resets = new ArrayList<>();
+        Set<String> topics = new HashSet<>();
+        for (Position queue : queues) {
+            GroupLagBody.Reset reset = queue.reset();
+            ResetState state = ResetState.of(reset == null ? null : reset.state(), queue.held(), queue.cause());
+            if (state != null) {
+                resets.add(new ResetAdvice.Queue(
+                        state,
+                        name(queue),
+                        queue.offset(),
+                        queue.consumers(),
+                        reset == null ? queue.client() : reset.client(),
+                        reset == null ? queue.clientAddress() : reset.clientAddress()));
+            }
+            if (state != null && state != ResetState.FOLLOWED) {
+                topics.add(queue.topic());
+            }
+        }
+        if (summary.causes() != null) {
+            summary.causes().forEach((cause, ofCause) -> {
+                ResetState state = ResetState.of(null, false, cause);
+                for (String topic : ofCause) {
+                    // Its queues are on another page.
+                    if (state != null && !topics.contains(topic)) {
+                        resets.add(new ResetAdvice.Queue(state, topic, -1, summary.consumers(), null, null));
+                    }
+                }
+            });
+        }
+        steps.addAll(ResetAdvice.steps(summary.group(), resets));
     }
 
     /** A queue with a known cause is not stuck on a message, so a skip would only drop a healthy one. */
@@ -283,8 +311,12 @@ public final class GroupAdvice {
         add(text, "tidemark", "offsets", "delete", "--group", summary.group(), "--topic", topic, "--all-brokers");
     }
 
-    /** Leaves out an option whose value is "", and joins one to a name that would be read as another option. */
     private void add(String text, String... words) {
+        steps.add(step(text, words));
+    }
+
+    /** Leaves out an option whose value is "", and joins one to a name that would be read as another option. */
+    static Step step(String text, String... words) {
         Deque<String> command = new ArrayDeque<>();
         for (String word : words) {
             if (word.isEmpty()) {
@@ -296,7 +328,7 @@ public final class GroupAdvice {
                                 : word);
             }
         }
-        steps.add(new Step(text, List.copyOf(command)));
+        return new Step(text, List.copyOf(command));
     }
 
     private String broker(Position queue) {
@@ -304,7 +336,7 @@ public final class GroupAdvice {
     }
 
     private static String name(Position queue) {
-        return queue.topic() + " queue " + queue.queueId() + (queue.broker().isEmpty() ? "" : " on " + queue.broker());
+        return ResetAdvice.name(queue.broker(), queue.topic(), queue.queueId());
     }
 
     /** Returns the id and address of a queue's consumer, each after a space; "" if both are unknown. */

@@ -5,6 +5,7 @@ import static io.tidemark.server.lag.PositionLag.UNKNOWN;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueDetails;
+import io.tidemark.core.protocol.lag.ResetState;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,13 @@ public final class RowDetails {
     LagCause cause(int queueId) {
         QueueDetails.Cause cause = RowLag.find(causes, queueId, QueueDetails.Cause::queueId);
         return cause == null ? null : LagCause.ofCode(cause.code());
+    }
+
+    /** Returns the state that the broker gives for a queue's reset, or null. */
+    @Nullable
+    ResetState reset(int queueId) {
+        QueueDetails.Cause cause = RowLag.find(causes, queueId, QueueDetails.Cause::queueId);
+        return cause == null ? null : ResetState.ofCode(cause.code());
     }
 
     /** Returns the filters of the row's consumers if they differ, and otherwise an empty list. */

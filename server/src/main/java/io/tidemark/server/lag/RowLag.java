@@ -11,9 +11,11 @@ import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
+import io.tidemark.core.protocol.lag.ResetState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,6 +164,17 @@ public final class RowLag {
         return current(lastKnown(i));
     }
 
+    /**
+     * Returns what has become of the i-th position's reset, or null if none is known. A broker releases the hold of a reset that
+     * is followed or lost, so until then its report may be about an earlier reset.
+     */
+    public @Nullable ResetState reset(int i) {
+        if (offsets.held(i)) {
+            return ResetState.WAITING;
+        }
+        return isUnknown() ? null : details.reset(offsets.queueId(i));
+    }
+
     /** Returns the lag and status of one of the {@link #queuesWithoutOffset}. */
     public PositionLag position(Queue queue) {
         return current(lastKnown(queue));
@@ -260,7 +273,12 @@ public final class RowLag {
         } else if (resetWaiting) {
             return LagCause.RESET_WAITING;
         }
-        return reported == LagCause.RESET_LOST ? reported : null;
+        return reported == LagCause.RESET_LOST && !isHeld(queue) ? reported : null;
+    }
+
+    private boolean isHeld(Queue queue) {
+        return IntStream.range(0, offsets.size())
+                .anyMatch(i -> offsets.queueId(i) == queue.queueId() && offsets.held(i));
     }
 
     private boolean isRestricted(Queue queue) {

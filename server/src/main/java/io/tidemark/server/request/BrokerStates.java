@@ -6,7 +6,7 @@ import io.tidemark.core.protocol.BrokerListBody.Broker;
 import java.util.Comparator;
 import java.util.List;
 
-/** Derives each broker's state from its claim. The command line, the web page and the metrics all show this result. */
+/** Derives each broker's state from its claim. {@code LIST_BROKERS} also takes a reported clean stop into account. */
 public final class BrokerStates {
 
     /** Time without a write from which a broker is detached. A running master writes at least once a second. */

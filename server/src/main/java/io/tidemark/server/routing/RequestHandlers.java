@@ -80,7 +80,7 @@ public final class RequestHandlers {
         handlers.putAll(lag(lag, brokers, scans));
         handlers.putAll(queriesOfTools(lag, brokers, clientAddress, scans));
         handlers.putAll(nameServer(store, brokers, clientAddress, scans));
-        handlers.putAll(administration(store, brokers, clientAddress, scans));
+        handlers.putAll(administration(store, brokers, members, clientAddress, scans));
         return handlers;
     }
 
@@ -207,11 +207,11 @@ public final class RequestHandlers {
     }
 
     private static Map<Integer, RequestHandler> administration(
-            OffsetStore store, BrokerNames brokers, String clientAddress, TableScans scans) {
+            OffsetStore store, BrokerNames brokers, BrokerMembers members, String clientAddress, TableScans scans) {
         return Map.ofEntries(
                 entry(RequestCode.NODE_STATUS, new NodeStatusHandler(store, brokers, clientAddress)),
                 entry(RequestCode.FORMAT_LEVELS, new FormatLevelsHandler(store)),
-                entry(RequestCode.LIST_BROKERS, new ListBrokersHandler(store, brokers, scans)),
+                entry(RequestCode.LIST_BROKERS, new ListBrokersHandler(store, brokers, members, scans)),
                 entry(RequestCode.FORGET_BROKER, new ForgetBrokerHandler(store, brokers)),
                 entry(RequestCode.FORM_CLUSTER, AdminRequestHandler.formCluster(store)),
                 entry(RequestCode.UPGRADE_CLUSTER, AdminRequestHandler.upgradeCluster(store)),

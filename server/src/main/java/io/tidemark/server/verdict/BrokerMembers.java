@@ -137,6 +137,16 @@ public final class BrokerMembers {
         return roster == null ? -1 : roster.retiredMillis(monotonicMillis.getAsLong());
     }
 
+    /** Whether the holder of a broker's claim has reported its clean stop, and nothing since. */
+    public synchronized boolean hasStopped(BrokerListBody.Broker claim) {
+        Roster roster = rosters.get(claim.defaultBroker() ? "" : claim.broker());
+        return roster != null
+                && roster.reports().stream()
+                        .anyMatch(report -> report.stopping()
+                                && report.address().equals(claim.owner())
+                                && report.forecast().token() == claim.token());
+    }
+
     /** Returns the retired brokers that a report names without knowing that. */
     public synchronized List<String> newlyRetired(MemberReport report) {
         return neighbourhood.newlyRetired(report);

@@ -14,6 +14,11 @@ public final class MemberReports {
         return report("m:1", 1, false, token, peers);
     }
 
+    /** Returns a master's last report before a clean stop. */
+    public MemberReport stoppingMaster(long token) {
+        return report("m:1", 1, true, token);
+    }
+
     /** The slave's link is its address. */
     public MemberReport slave(String address, long session, boolean stopping) {
         return report(address, session, stopping, 0);

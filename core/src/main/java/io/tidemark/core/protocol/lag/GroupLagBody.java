@@ -59,6 +59,7 @@ public record GroupLagBody(
      * @param skipRepeats null unless the message at the offset is known to be what blocks the queue. Then the most messages
      *     that a skip of it makes the consumer process again
      * @param filters the different filters of the topic's consumers; null if they agree
+     * @param reset null if the position has no recent reset, or its state is unknown
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Position(
@@ -84,11 +85,26 @@ public record GroupLagBody(
             @Nullable Long stranded,
             @Nullable Long uncommitted,
             @Nullable Long skipRepeats,
-            @Nullable List<String> filters) {
+            @Nullable List<String> filters,
+            @Nullable Reset reset) {
         public Position {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(topic, "topic");
             Objects.requireNonNull(status, "status");
+        }
+    }
+
+    /**
+     * What has become of a position's latest reset.
+     *
+     * @param state the {@linkplain ResetState#token token} of the state
+     * @param client the id of the consumer that is awaited or has lost the reset; null, like its address, if it is unknown
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Reset(
+            String state, @Nullable String client, @Nullable String clientAddress) {
+        public Reset {
+            Objects.requireNonNull(state, "state");
         }
     }
 

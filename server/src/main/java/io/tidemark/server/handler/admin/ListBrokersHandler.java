@@ -14,6 +14,7 @@ import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.server.verdict.BrokerMembers;
 import java.util.List;
 
 /** Handles {@code LIST_BROKERS}: returns the state of every broker that has a claim. */
@@ -21,11 +22,13 @@ public final class ListBrokersHandler implements RequestHandler {
 
     private final OffsetStore store;
     private final BrokerNames brokers;
+    private final BrokerMembers members;
     private final TableScans scans;
 
-    public ListBrokersHandler(OffsetStore store, BrokerNames brokers, TableScans scans) {
+    public ListBrokersHandler(OffsetStore store, BrokerNames brokers, BrokerMembers members, TableScans scans) {
         this.store = store;
         this.brokers = brokers;
+        this.members = members;
         this.scans = scans;
     }
 
@@ -51,7 +54,9 @@ public final class ListBrokersHandler implements RequestHandler {
     }
 
     private BrokerListBody list() {
-        List<BrokerListBody.Broker> states = BrokerStates.of(store.claims(), brokers, store.nowMillis());
+        List<BrokerListBody.Broker> states = BrokerStates.of(store.claims(), brokers, store.nowMillis()).stream()
+                .map(state -> members.hasStopped(state) ? state.detached() : state)
+                .toList();
         // The level is read after the claims and never falls, so a list with brokers is always supported.
         return new BrokerListBody(store.status().table().formatLevel() >= FormatLevel.CLAIMS, states);
     }

@@ -6,9 +6,11 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueDetails;
+import io.tidemark.core.protocol.lag.ResetState;
 import io.tidemark.server.lag.LagStanding;
 import io.tidemark.server.lag.PositionLag;
 import io.tidemark.server.lag.RowLag;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One queue in a group's description.
@@ -59,6 +61,21 @@ record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
                 lag.stranded() == 0 ? null : lag.stranded(),
                 uncommitted == 0 ? null : uncommitted,
                 stallsAlone ? orNull(row.skipRepeats(lag, queueId)) : null,
-                cause == LagCause.MIXED_FILTERS ? row.details().filters() : null);
+                cause == LagCause.MIXED_FILTERS ? row.details().filters() : null,
+                hasOffset ? reset() : null);
+    }
+
+    private GroupLagBody.@Nullable Reset reset() {
+        ResetState state = row.reset(i);
+        if (state == null) {
+            return null;
+        }
+        QueueDetails.Client client = state == ResetState.FOLLOWED || row.isUnknown()
+                ? null
+                : row.details().client(queueId);
+        return new GroupLagBody.Reset(
+                state.token(),
+                client == null || client.id().isEmpty() ? null : client.id(),
+                client == null || client.address().isEmpty() ? null : client.address());
     }
 }

@@ -94,7 +94,8 @@ export function statusOf(item) {
 /** Returns the table cell with the status of a group or position. */
 export function statusCell(item) {
     const {text, sign, note} = statusOf(item);
-    return {text, sign, note: [note, item.held ? "held" : ""].filter((part) => part !== "").join(", ")};
+    const reset = item.held ? "held" : item.reset?.state === "followed" ? "reset followed" : "";
+    return {text, sign, note: [note, reset].filter((part) => part !== "").join(", ")};
 }
 
 /** Returns the table cell with the lag of a group or position, and the messages that expired before they were read. */

@@ -115,6 +115,25 @@ class BrokerListRequestsTest {
     }
 
     @Test
+    void aMasterThatHasStoppedCleanlyIsDetachedAtOnce() throws Exception {
+        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
+        served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "m:1", 1, false)));
+        long token = ops.listBrokers().brokers().get(0).token();
+        MemberReports reports = new MemberReports();
+
+        assertThat(isAttachedAfter(reports.slave("s:1", 2, true))).isTrue();
+        assertThat(isAttachedAfter(reports.stoppingMaster(token - 1))).isTrue();
+        assertThat(isAttachedAfter(reports.stoppingMaster(token))).isFalse();
+        assertThat(isAttachedAfter(reports.master(token))).isTrue();
+    }
+
+    private boolean isAttachedAfter(MemberReport report) throws Exception {
+        BrokerSession.succeeded(new BrokerSession(served, "broker-a", "ops")
+                .call(RequestCode.REPORT_MEMBER, ExtFields.of(FieldName.BROKER_NAME, "broker-a"), report.encode()));
+        return ops.listBrokers().brokers().get(0).attached();
+    }
+
+    @Test
     void belowLevel3TheListIsEmptyAndForgetNamesTheUpgrade() throws Exception {
         assertThat(ops.listBrokers()).isEqualTo(new BrokerList(false, List.of()));
         assertThatThrownBy(() -> ops.forgetBroker("broker-b"))

@@ -5,6 +5,8 @@ import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.ErrorKind;
@@ -21,6 +23,7 @@ import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
+import io.tidemark.core.report.GroupAdvice;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
@@ -346,6 +349,67 @@ class LagRequestsTest {
 
         assertThat(describe("consumerGroup=stuck").summary().causes()).containsOnlyKeys("reset-waiting");
         assertThat(describe("consumerGroup=gone").summary().causes()).isNull();
+    }
+
+    /** Reports a reset of a queue without lag, and returns that position. */
+    private JsonNode withReset(long code) throws Exception {
+        QueueDetails.Client client = new QueueDetails.Client("worker@7", "host:5000");
+        QueueDetails details = new QueueDetails(
+                false,
+                Map.of(),
+                Map.of(),
+                Map.of("orders@current", List.of(new QueueDetails.Position(0, 0, client))),
+                Map.of("orders@current", List.of(new QueueDetails.Cause(0, code))),
+                Map.of(),
+                Map.of());
+        succeeded(broker.call(
+                RequestCode.REPORT_QUEUES,
+                new ReportQueuesRequestHeader(REPORTING, broker.currentClaim().token(), 2).toFields(),
+                new QueueReportBody(false, REPORT.topics(), Map.of(), details).encode()));
+        return new JsonMapper()
+                .valueToTree(describe("consumerGroup=current").positions().get(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, waiting, worker@7, ''", "12, lost, worker@7, reset-lost", "14, followed, '', ''", "99, '', '', ''"})
+    void aPositionHasTheStateOfItsReset(long code, String state, String client, String cause) throws Exception {
+        JsonNode position = withReset(code);
+
+        assertThat(position.path("cause").asText()).isEqualTo(cause);
+        assertThat(position.at("/reset/state").asText()).isEqualTo(state);
+        assertThat(position.at("/reset/client").asText()).isEqualTo(client);
+    }
+
+    @Test
+    void aFollowedResetNeedsNoAttention() throws Exception {
+        withReset(14);
+
+        GroupLagBody body = describe("consumerGroup=current");
+        assertThat(body.summary().causes()).isNull();
+        assertThat(GroupAdvice.of(List.of(body), "")).isEmpty();
+        assertThat(list("losing=only").groups()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {12, 14})
+    void aHeldResetWaitsWhateverBecameOfAnEarlierOne(long earlier) throws Exception {
+        served.store.changeAndWait(TableChange.reset(List.of(position(REPORTING, "orders", "current", 0, 40))));
+
+        JsonNode position = withReset(earlier);
+
+        assertThat(position.path("cause").asText()).isEmpty();
+        assertThat(position.at("/reset/state").asText()).isEqualTo("waiting");
+    }
+
+    @Test
+    void aSilentBrokersLastReportSaysNothingOfAReset() throws Exception {
+        withReset(14);
+        new BrokerSession(served, REPORTING).claimed();
+
+        assertThat(new JsonMapper()
+                        .valueToTree(describe("consumerGroup=current"))
+                        .findValue("reset"))
+                .isNull();
     }
 
     @Test
