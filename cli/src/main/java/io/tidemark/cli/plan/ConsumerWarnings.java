@@ -73,9 +73,10 @@ public final class ConsumerWarnings {
                         .add(group.getKey()));
         byBroker.forEach(this::ask);
         if (!broadcasting.isEmpty()) {
-            terminal.say("Warning: the consumers of " + Words.some(List.copyOf(broadcasting))
-                    + " are broadcasting. Each instance keeps its own offsets, so at most one instance follows the reset in"
-                    + " each queue. To move all instances, stop them, and change their local offset files.");
+            terminal.say(
+                    "Warning: the consumers of " + Words.some(List.copyOf(broadcasting))
+                            + " are broadcasting. Each instance keeps its own offsets, so the reset may not move it. With server-side"
+                            + " resets, at most one instance replays each queue. To move all instances, stop them, and change their local offset files.");
         }
         if (!pulling.isEmpty()) {
             terminal.say("Warning: lite pull or other pull consumers of " + Words.some(List.copyOf(pulling))

@@ -67,6 +67,20 @@ class PageNextStepsTest extends PageInBrowser {
     }
 
     @Test
+    void aFollowedResetIsANoteAndNoStep() throws Exception {
+        ObjectNode position = position("", 2, OK);
+        position.putObject("reset").put("state", "followed");
+        serve(group("g", OK), position);
+
+        show("#group=g");
+
+        browser.awaitText("#group-details", "reset followed");
+        assertThat(browser.evaluate("return document.getElementById('steps').hidden")
+                        .asBoolean())
+                .isTrue();
+    }
+
+    @Test
     void droppedTopicsAndRemovedQueuesAreNamed() throws Exception {
         ObjectNode group = group("g", OK).put("stranded", 20);
         group.putObject("causes").putArray("unsubscribed").add("old");
