@@ -155,6 +155,24 @@ class ResetPickupTest {
     }
 
     @Test
+    void aGroupWithNewPositionsIsNotCalledStoppedBeforeItsBrokerHasReportedIt() {
+        reports(read -> queue("waiting", "held", true, "consumers", 0, "reportAgeMillis", 15_000));
+
+        assertThat(run("offsets reset -g billing -t orders --to-offset 0 --execute"))
+                .contains("has not reported since the change")
+                .doesNotContain("no consumer is running");
+    }
+
+    @Test
+    void anotherCauseLeavesTheOutcomeUnknown() {
+        reports(read -> queue("", "cause", "broadcasting"));
+
+        assertThat(run(RESET))
+                .contains("It is unknown whether", "reports broadcasting")
+                .doesNotContain("0.7.0");
+    }
+
+    @Test
     void anOlderPlugInLeavesTheOutcomeUnknown() {
         reports(read -> queue("", "held", read == 1));
 

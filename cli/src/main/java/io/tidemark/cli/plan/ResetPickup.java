@@ -44,17 +44,29 @@ public final class ResetPickup {
     private final Servers servers;
     private final long changedNanos = System.nanoTime();
 
-    /** One position as it was last read. {@code isCurrent} is whether its broker has reported since the change. */
-    private record Outcome(PositionLag position, boolean isCurrent) {
+    /** The groups that have gained positions. A broker reports no consumers for a group without positions. */
+    private final Set<String> gaining;
+
+    /**
+     * One position as it was last read.
+     *
+     * @param isCurrent whether its broker has reported since the change
+     * @param isNew whether an earlier report may lack its group
+     */
+    private record Outcome(PositionLag position, boolean isCurrent, boolean isNew) {
+        boolean needsReport() {
+            return !isCurrent && (isNew || !position.held());
+        }
+
         Optional<ResetAdvice.Queue> known() {
-            return isCurrent || position.held() ? queue(position) : Optional.empty();
+            return needsReport() ? Optional.empty() : queue(position);
         }
 
         /** Whether a later read may have a better result. */
         boolean isOpen() {
             if (position.unknownFor().isPresent()) {
                 return false;
-            } else if (!isCurrent && !position.held()) {
+            } else if (needsReport()) {
                 return true;
             }
             // Consumers behind a proxy are not counted.
@@ -67,10 +79,14 @@ public final class ResetPickup {
         }
     }
 
-    private ResetPickup(TidemarkClient client, Terminal terminal, Servers servers) {
+    private ResetPickup(TidemarkClient client, Terminal terminal, Servers servers, ChangePlan plan) {
         this.client = client;
         this.terminal = terminal;
         this.servers = servers;
+        this.gaining = plan.moves().stream()
+                .filter(move -> move.from() == null)
+                .map(move -> RowKey.group(move.key().row()))
+                .collect(Collectors.toSet());
     }
 
     /** Prints the outcome. A check that fails is reported, and does not fail the command, whose change is made. */
@@ -85,7 +101,7 @@ public final class ResetPickup {
             terminal.say("A reset is waiting for " + Words.some(detached) + " to attach again.");
         }
         try {
-            new ResetPickup(client, terminal, servers)
+            new ResetPickup(client, terminal, servers, plan)
                     .await(keys.stream().filter(brokers::isAttached).toList(), detached.isEmpty());
         } catch (TidemarkException e) {
             terminal.say("Could not check that consumers have followed the change: " + e.getMessage());
@@ -152,7 +168,8 @@ public final class ResetPickup {
                         position,
                         position.reportAge()
                                 .filter(age -> age.compareTo(ageMax) <= 0)
-                                .isPresent()))
+                                .isPresent(),
+                        gaining.contains(group)))
                 .toList();
     }
 
@@ -169,14 +186,23 @@ public final class ResetPickup {
                     unknown.stream().map(outcome -> outcome.position().key()).toList();
             terminal.say("It is unknown whether consumers have followed the reset of "
                     + ChangePlan.count(keys.size(), "position") + " (" + ChangePlan.names(keys, NAMED_MAX) + "). "
-                    + (unknown.stream().allMatch(Outcome::isCurrent)
-                            ? "The broker's report does not say; a plug-in or node of 0.7.0 or older never does."
-                            : "The broker has not reported since the change."));
+                    + whyUnknown(unknown));
         } else if (isWhole) {
             ResetAdvice.followed(known).ifPresent(text -> terminal.say(prefix + text));
         }
         if (outcomes.stream().anyMatch(Outcome::isOpen)) {
             terminal.say("To check again: " + servers.command("groups", "describe", group));
         }
+    }
+
+    private static String whyUnknown(List<Outcome> outcomes) {
+        if (!outcomes.stream().allMatch(Outcome::isCurrent)) {
+            return "The broker has not reported since the change.";
+        }
+        return outcomes.stream()
+                .flatMap(outcome -> outcome.position().cause().stream())
+                .findFirst()
+                .map(cause -> "The broker reports " + new FreeText(cause) + " instead.")
+                .orElse("The broker's report does not say. With a plug-in or node of 0.7.0 or older, that is normal.");
     }
 }
