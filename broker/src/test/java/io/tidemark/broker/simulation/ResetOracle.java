@@ -130,7 +130,7 @@ final class ResetOracle {
                 // A load has come before the progress could reach Tidemark.
                 reset.commits.removeIf(commit -> !commit.isDurable && commit.offset != reset.target);
             }
-            if (reset.tools != null && !(reset.tools.equals(route) && route.isMaster())) {
+            if (reset.tools != null && !(reset.tools.equals(route) && reset.tools.isMaster())) {
                 exempt(reset, Exemption.TOOLS_RESET_AND_RESTART);
             }
             for (int i = reset.commits.size() - 1; i >= 0 && !reset.commits.get(i).isDurable; i--) {

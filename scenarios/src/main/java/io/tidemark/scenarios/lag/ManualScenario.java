@@ -111,7 +111,7 @@ public record ManualScenario(String name, Distribution release, int javaMajor) i
                 awaitValue("the consumer's last message", consumer::lastSeen, MESSAGES - 1);
                 return;
             }
-            requireText(output, "has not been picked up yet", consumer.clientId());
+            requireText(output, "A reset is waiting", consumer.clientId());
             requireEqual("the consumer's last message", consumer.lastSeen(), POISON);
         }
         try (PoisonedConsumer restarted = new PoisonedConsumer(stage, TOPIC, group, POISON)) {
