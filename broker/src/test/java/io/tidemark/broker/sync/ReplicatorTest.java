@@ -193,13 +193,14 @@ class ReplicatorTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aQueryThatStraddlesAPromotionIsNotServedByTheUnloadedMaster(boolean hasPassed) {
-        broker.commit(ROW, 0, 80);
         Replicator replicator =
                 new Replicator(broker, tidemark::connect, 60_000, Mode.FULL, new SystemEnvironment(log), log);
-        stepUntil(replicator, () -> tidemark.offset(ROW, 0) == 80);
+        stepUntil(replicator, () -> replicator.token() != 0);
+        broker.commit(ROW, 0, 20);
+        stepUntil(replicator, () -> tidemark.offset(ROW, 0) == 20);
         broker.role = Role.SLAVE;
         replicator.tick();
-        broker.commit(ROW, 0, 20);
+        tidemark.set(ROW, 0, 80);
         OffsetQuery query = replicator.query(ROW, 0);
         if (hasPassed) {
             stepUntil(replicator, pass(query)::isDone);
@@ -223,6 +224,7 @@ class ReplicatorTest {
     private static void stepUntil(Replicator replicator, BooleanSupplier isDone) {
         await().pollInSameThread().until(() -> {
             replicator.tick();
+            replicator.recordSaves();
             replicator.step();
             return isDone.getAsBoolean();
         });
