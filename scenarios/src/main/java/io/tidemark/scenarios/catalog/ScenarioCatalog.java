@@ -8,6 +8,7 @@ import io.tidemark.scenarios.playground.PlaygroundTour;
 import io.tidemark.scenarios.progress.ProgressScenario;
 import io.tidemark.scenarios.replicated.ReplicatedScenarios;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.resets.ResetScenarios;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.safety.DelayLevels;
 import io.tidemark.scenarios.safety.ElectionScenario;
@@ -55,6 +56,7 @@ public final class ScenarioCatalog {
         all.add(controllerFailover(Distribution.V5_5_1));
         all.addAll(SafetyScenarios.all());
         all.addAll(FailureScenarios.all());
+        all.addAll(ResetScenarios.all());
         all.addAll(SaveScenarios.all());
         all.addAll(SurvivorScenarios.all());
         all.addAll(VerdictScenarios.all());

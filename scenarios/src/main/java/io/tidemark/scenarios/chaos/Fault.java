@@ -22,6 +22,16 @@ record Fault(FaultKind kind, Duration lead, Duration length, int target, boolean
         return kind.hitsMaster() && kind != FaultKind.FULL_DISK && target % 5 < 2;
     }
 
+    /** Whether an operator resets a running group shortly before this fault. */
+    boolean followsReset() {
+        return kind != FaultKind.FULL_DISK && kind != FaultKind.RESET_PAIR && kind != FaultKind.IDLE && target / 30 % 3 < 2;
+    }
+
+    /** Returns the time between that reset and the last preparations for the fault. */
+    Duration resetLead() {
+        return Duration.ofMillis(target / 90 % 3_000);
+    }
+
     void awaitEnd() throws InterruptedException {
         Thread.sleep(length.toMillis());
     }

@@ -26,6 +26,7 @@ final class SiteRun {
     private final Site site;
     private final boolean hasPlugin;
     private final Bystanders bystanders;
+    private final ReplayingGroup replaying;
     private final Clients clients;
 
     /** Starts the traffic. */
@@ -34,9 +35,11 @@ final class SiteRun {
         stage = site.side().stage();
         hasPlugin = site.side().hasPlugin();
         bystanders = new Bystanders(stage, site);
+        replaying = new ReplayingGroup(stage, site);
         clients = new Clients(stage, site);
         Broker first = site.awaitHealthy();
         bystanders.startSurvivor(stage, first, clients.topic());
+        replaying.start(first);
         bystanders.flow();
         clients.flow(first);
         site.awaitProtected();
@@ -72,6 +75,7 @@ final class SiteRun {
             received.addAll(new ResetPair(site, previous, site.own("skipped-" + number)).play(fault));
             sent += ResetPair.BACKLOG + 1;
         }
+        replaying.beforeFault(previous);
         Set<Cause> causes = new HashSet<>(new Injector(site, clients).inject(fault, previous));
         if (fault.followsNewTopic()) {
             causes.add(Cause.NEW_TOPIC);
@@ -94,6 +98,7 @@ final class SiteRun {
             received.addAll(each.collect(master));
         }
         violations.addAll(bystanders.violations(master, fault));
+        replaying.awaitEnd(master);
         Outcome outcome = clients.takeOutcome(master, causes);
         outcome.expectedWarnings().forEach(stage::allow);
 
@@ -101,6 +106,13 @@ final class SiteRun {
         if (sent > 0) {
             parts.add("new groups got %d of %d".formatted(received.size(), sent));
         }
+        Replay replay = replaying.takeReplay(fault, outcome);
+        if (replay.expected() > 0) {
+            parts.add(replay.summary());
+            received.addAll(replay.bodies());
+            sent += replay.expected();
+        }
+        violations.addAll(replay.violations());
         parts.addAll(violations);
         violations.addAll(outcome.violations());
         if (hasPlugin) {
@@ -141,6 +153,10 @@ final class SiteRun {
                         : fault.lead()
                                 .plus(newcomers.isEmpty() ? Duration.ZERO : HEAD_START)
                                 .toMillis());
+        if (fault.followsReset()) {
+            replaying.reset(master);
+            Thread.sleep(fault.resetLead().toMillis());
+        }
         if (fault.quiet()) {
             pause();
         }

@@ -2,6 +2,7 @@ package io.tidemark.scenarios.cli;
 
 import io.tidemark.scenarios.catalog.ScenarioCatalog;
 import io.tidemark.scenarios.failures.FailureScenarios;
+import io.tidemark.scenarios.resets.ResetScenarios;
 import io.tidemark.scenarios.run.Comparison;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.ResultsTable;
@@ -45,7 +46,8 @@ final class RunCommand implements Callable<Integer> {
             description =
                     "Scenario names from 'list'; 'safety' for those that show that the plug-in is never worse than stock; "
                             + "'failures' for power cuts, partitions, pauses and fail-backs; "
-                            + "'saves' for brokers that end while they save their offsets; "
+                            + "'resets' for resets that meet restarts, failovers and unusual consumers; "
+ + "'saves' for brokers that end while they save their offsets; "
                             + "'survivors' for consumers that outlive their master; "
                             + "'verdicts' for those that test 'tidemark brokers check'; "
                             + "'delayed' for those with delayed, retried, timer and transactional messages; or 'all'.")
@@ -108,6 +110,7 @@ final class RunCommand implements Callable<Integer> {
                 case "all" -> ScenarioCatalog.all();
                 case "safety" -> SafetyScenarios.all();
                 case "failures" -> FailureScenarios.all();
+                case "resets" -> ResetScenarios.all();
                 case "saves" -> SaveScenarios.all();
                 case "survivors" -> SurvivorScenarios.all();
                 case "verdicts" -> VerdictScenarios.all();

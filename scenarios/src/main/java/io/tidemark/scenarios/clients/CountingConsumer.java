@@ -19,11 +19,11 @@ import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 
 /** A push consumer that counts its deliveries, and whose first rebalance and messages can be delayed. Thread-safe. */
-final class CountingConsumer implements AutoCloseable {
+public final class CountingConsumer implements AutoCloseable {
     /** An interval that outlasts any scenario. */
     static final int NEVER_MILLIS = 600_000;
 
-    final DefaultMQPushConsumer client;
+    public final DefaultMQPushConsumer client;
 
     private final String topic;
     private final Queue<Long> received = new ConcurrentLinkedQueue<>();
@@ -33,7 +33,7 @@ final class CountingConsumer implements AutoCloseable {
     private volatile boolean hasRebalanced;
 
     /** Creates a consumer without starting it. */
-    CountingConsumer(NameServer nameServer, String topic, String group) throws MQClientException {
+    public CountingConsumer(NameServer nameServer, String topic, String group) throws MQClientException {
         this.topic = topic;
         client = new DefaultMQPushConsumer(group);
         client.setNamesrvAddr(nameServer.address());
@@ -79,7 +79,7 @@ final class CountingConsumer implements AutoCloseable {
     }
 
     /** Makes the consumer block on some messages until it is closed. */
-    void blockOn(Predicate<MessageExt> messages) {
+    public void blockOn(Predicate<MessageExt> messages) {
         isBlocking = messages;
     }
 
@@ -90,14 +90,14 @@ final class CountingConsumer implements AutoCloseable {
 
     /** Returns the ids of the topic's queues whose offsets the consumer has. */
     @SuppressWarnings("deprecation") // the client has no other way to its offsets
-    List<Integer> queues() {
+    public List<Integer> queues() {
         return client.getOffsetStore().cloneOffsetTable(topic).keySet().stream()
                 .map(MessageQueue::getQueueId)
                 .toList();
     }
 
     /** Returns the id of each message that the consumer has finished. */
-    List<Long> received() {
+    public List<Long> received() {
         return List.copyOf(received);
     }
 

@@ -22,9 +22,19 @@ import java.util.stream.Stream;
 public record OperatorTools(Stage stage) {
     /** Runs {@code tidemark}, requires success, and returns its standard output. */
     public String tidemark(String... arguments) throws IOException, InterruptedException {
+        return output(arguments).out();
+    }
+
+    /** As {@link #tidemark}, and returns all that an operator sees: the standard output, and then the standard error. */
+    public String screen(String... arguments) throws IOException, InterruptedException {
+        Output output = output(arguments);
+        return output.out() + output.err();
+    }
+
+    private Output output(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(0, Machine.tree().resolve("scripts/tidemark").toString());
-        return run(new ProcessBuilder(command), 0).out();
+        return run(new ProcessBuilder(command), 0);
     }
 
     /** What a command printed. */
@@ -40,7 +50,7 @@ public record OperatorTools(Stage stage) {
     }
 
     /** As {@link #tidemark}, with JSON output. */
-    JsonNode tidemarkJson(String... arguments) throws IOException, InterruptedException {
+    public JsonNode tidemarkJson(String... arguments) throws IOException, InterruptedException {
         return new JsonMapper()
                 .readTree(tidemark(Stream.concat(Stream.of(arguments), Stream.of("--output", "json"))
                         .toArray(String[]::new)));

@@ -82,8 +82,13 @@ public final class Side {
      * @param instance the name of its directory, such as "master"
      */
     public Broker broker(String instance, Distribution release, JavaRuntime java) throws IOException {
+        return broker(instance, "broker-" + name(), release, java);
+    }
+
+    /** As {@link #broker(String, Distribution, JavaRuntime)}, for a broker with a {@code brokerName} of its own. */
+    public Broker broker(String instance, String brokerName, Distribution release, JavaRuntime java) throws IOException {
         Installation installation = new Installation(directory().resolve(instance), release, java);
-        Broker broker = stage.own(new Broker(installation, "broker-" + name(), stage.nameServer(), stage.remoting()));
+        Broker broker = stage.own(new Broker(installation, brokerName, stage.nameServer(), stage.remoting()));
         workload.configure(broker);
         if (kind == BrokerKind.TUNED) {
             broker.set("flushConsumerOffsetInterval", BrokerKind.TUNED_INTERVAL.toMillis());

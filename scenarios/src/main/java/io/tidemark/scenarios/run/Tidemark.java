@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.client.HistoryEvent;
+import io.tidemark.client.HistoryQuery;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
@@ -75,6 +77,22 @@ public final class Tidemark implements AutoCloseable {
                 .map(queue ->
                         new Position(PositionKey.of(broker.name(), topic, group, queue.getKey()), queue.getValue()))
                 .toList());
+    }
+
+    /** Returns whether a reset holds any of a group's positions in a topic. */
+    public boolean isHeld(String topic, String group) throws TidemarkException {
+        return client.describeGroup(group).positions().stream()
+                .anyMatch(position -> position.held() && position.key().topic().equals(topic));
+    }
+
+    /** Returns whether a group has the cause {@code reset-lost}. */
+    public boolean hasLostReset(String group) throws TidemarkException {
+        return client.lag().group(group).filter(lag -> lag.group().causes().containsKey("reset-lost")).isPresent();
+    }
+
+    /** Returns a group's events, newest first. */
+    public List<HistoryEvent> events(String group) throws TidemarkException {
+        return client.history().events(HistoryQuery.ofGroup(group)).items();
     }
 
     /** Waits until Tidemark has exactly these offsets for a group in one topic of a broker. */

@@ -1,0 +1,68 @@
+package io.tidemark.scenarios.resets;
+
+import static io.tidemark.scenarios.safety.Trial.holdsWithin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.scenarios.lag.OperatorTools;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The commands that an operator types for a group, and checks of their output. The checks do nothing on the stock side. */
+record Operator(Subscription subscription) {
+    /** The output depends on the broker's next report about the group. */
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(20);
+
+    /** Runs {@code offsets reset} for the topic, and returns all that it prints. */
+    String reset(String... options) throws IOException, InterruptedException {
+        return tools().screen(resetCommand(options));
+    }
+
+    /** Returns the targets of a reset's plan, by queue id. */
+    Map<Integer, Long> targets(String... options) throws IOException, InterruptedException {
+        Map<Integer, Long> targets = new TreeMap<>();
+        for (JsonNode line : tools().tidemarkJson(resetCommand(options)).findParents("to")) {
+            targets.put(line.required("queueId").asInt(), line.required("to").asLong());
+        }
+        return targets;
+    }
+
+    /** Checks that the plan of a reset has a warning with these words. */
+    void checkWarning(String words, String... options) throws InterruptedException {
+        check(
+                "the plan has a warning about \"" + words + "\"",
+                () -> reset(options),
+                line -> line.startsWith("Warning:") && line.contains(words));
+    }
+
+    /** Checks that {@code groups describe} says these words. */
+    void checkDescription(String words) throws InterruptedException {
+        check(
+                "groups describe says \"" + words + "\"",
+                () -> tools().screen("groups", "describe", subscription.group),
+                line -> line.contains(words));
+    }
+
+    private void check(String claim, Callable<String> command, Predicate<String> isWanted) throws InterruptedException {
+        if (subscription.side.hasPlugin()) {
+            subscription.stage.report().check(claim, () -> {
+                if (!holdsWithin(REPORT_TIMEOUT, Duration.ofSeconds(2), () -> command.call().lines().anyMatch(isWanted))) {
+                    throw new IllegalStateException("it prints\n" + command.call());
+                }
+            });
+        }
+    }
+
+    private String[] resetCommand(String... options) {
+        return Stream.concat(Stream.of("offsets", "reset", "--group", subscription.group, "--topic", subscription.topic), Stream.of(options))
+                .toArray(String[]::new);
+    }
+
+    private OperatorTools tools() {
+        return new OperatorTools(subscription.stage);
+    }
+}

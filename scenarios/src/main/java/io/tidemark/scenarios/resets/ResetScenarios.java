@@ -1,0 +1,31 @@
+package io.tidemark.scenarios.resets;
+
+
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The list of the scenarios of {@code run resets}. */
+public final class ResetScenarios {
+    private ResetScenarios() {}
+
+    /** Returns the scenarios in the order in which they run. */
+    public static List<Scenario> all() {
+        List<Scenario> all = new ArrayList<>();
+        for (Distribution release : List.of(Distribution.V5_5_1, Distribution.V4_9)) {
+            all.add(new StuckSkip(release, false));
+            all.add(new StuckSkip(release, true));
+            all.add(new ReplayOnSlave(release));
+            all.add(new SeekAfterLoad(release));
+            all.add(new LitePullReplay(release));
+            all.add(new LitePullSkip(release));
+        }
+        all.add(new ManyPauses());
+        all.add(new CommitAfterSearch());
+        all.add(new BroadcastingReset());
+        all.add(new AsOfWhileRunning());
+        all.add(new QueriesAtPromotion());
+        return all;
+    }
+}

@@ -1,0 +1,5 @@
+/** Scenarios in which a reset meets a restart, a failover or an unusual consumer. It must be followed exactly once, or be reported. */
+@NullMarked
+package io.tidemark.scenarios.resets;
+
+import org.jspecify.annotations.NullMarked;
