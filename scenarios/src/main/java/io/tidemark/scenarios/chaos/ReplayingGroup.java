@@ -93,7 +93,7 @@ final class ReplayingGroup {
     /** Records whether Tidemark already knows that the consumer has moved on from the reset. */
     void beforeFault(Broker master) throws TidemarkException {
         if (isReset && site.side().hasPlugin()) {
-            wasConfirmed = !tidemark.isHeld(name, name) && !tidemark.offsets(master, name, name).containsValue(0L);
+            wasConfirmed = !tidemark.isHeld(master, name, name) && !tidemark.offsets(master, name, name).containsValue(0L);
             int before = taken;
             begunAtExit = master.process().process().onExit().thenApply(ended -> consumer.received().size() > before);
         }
@@ -129,7 +129,7 @@ final class ReplayingGroup {
     }
 
     private boolean isSettledInTidemark(Broker master) throws TidemarkException {
-        return !tidemark.isHeld(name, name) && tidemark.offsets(master, name, name).equals(allAt(QUEUE_MESSAGES));
+        return !tidemark.isHeld(master, name, name) && tidemark.offsets(master, name, name).equals(allAt(QUEUE_MESSAGES));
     }
 
     /** The cause lasts for an hour, so it counts only with an event that is newer than the reset. */

@@ -138,7 +138,7 @@ final class Subscription {
 
     /** Returns whether the group has committed the ends of the queues, and no reset holds it. */
     boolean isSettled() throws IOException, TidemarkException {
-        return (!side.hasPlugin() || (!stage.tidemark().isHeld(topic, group) && offsetsInTidemark().equals(allAt(end))))
+        return (!side.hasPlugin() || (!stage.tidemark().isHeld(broker, topic, group) && offsetsInTidemark().equals(allAt(end))))
                 && offsetsAt(broker).equals(allAt(end));
     }
 

@@ -79,10 +79,11 @@ public final class Tidemark implements AutoCloseable {
                 .toList());
     }
 
-    /** Returns whether a reset holds any of a group's positions in a topic. */
-    public boolean isHeld(String topic, String group) throws TidemarkException {
+    /** Returns whether a reset holds any of a group's positions in one topic of a broker. */
+    public boolean isHeld(Broker broker, String topic, String group) throws TidemarkException {
+        String row = PositionKey.of(broker.name(), topic, group, 0).row();
         return client.describeGroup(group).positions().stream()
-                .anyMatch(position -> position.held() && position.key().topic().equals(topic));
+                .anyMatch(position -> position.held() && position.key().row().equals(row));
     }
 
     /** Returns whether a group has the cause {@code reset-lost}. */
