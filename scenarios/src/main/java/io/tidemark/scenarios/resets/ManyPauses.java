@@ -33,8 +33,8 @@ record ManyPauses() implements Scenario {
     private static final int TOPICS = 3;
     private static final long END = 20;
 
-    /** The client also pauses for the retry topic, so its pauses take 80 s. */
-    private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(150);
+    /** With the retry topic, the client pauses eight times. On two cores its requests time out meanwhile, which doubles each pause. */
+    private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(5);
 
     @Override
     public String name() {

@@ -16,6 +16,7 @@ import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,14 @@ record QueriesAtPromotion() implements Scenario {
 
     private static void queryUntil(AtomicBoolean ended, Subscription orders, Broker broker, int queueId, Queue<Long> offsets) {
         while (!ended.get()) {
-            query(orders, broker, queueId).ifPresent(offsets::add);
+            Instant sent = Instant.now();
+            query(orders, broker, queueId).ifPresent(offset -> {
+                offsets.add(offset);
+                if (offset != COMMITTED && orders.side.hasPlugin()) {
+                    // The times lead to the query in the broker's log.
+                    orders.stage.report().note("a query of %s got %d at %s".formatted(sent, offset, Instant.now()));
+                }
+            });
             LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
         }
     }
