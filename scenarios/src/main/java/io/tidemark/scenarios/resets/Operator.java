@@ -36,7 +36,7 @@ record Operator(Subscription subscription) {
         check(
                 "the plan has a warning about \"" + words + "\"",
                 () -> reset(options),
-                line -> line.startsWith("Warning:") && line.contains(words));
+                line -> line.startsWith("tidemark: Warning:") && line.contains(words));
     }
 
     /** Checks that {@code groups describe} says these words. */
