@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
+import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
@@ -47,6 +48,20 @@ final class LitePullApplication implements AutoCloseable {
         client.subscribe(topic, "*");
         client.start();
         poller.start();
+    }
+
+    /**
+     * Starts as the group's only member. A broker that handles a heartbeat after its connection has closed lists the stopped consumer for
+     * two more minutes, and that consumer would keep half of the queues.
+     */
+    void subscribeAlone() throws MQClientException {
+        client.setAllocateMessageQueueStrategy(new AllocateMessageQueueAveragely() {
+            @Override
+            public List<MessageQueue> allocate(String group, String id, List<MessageQueue> queues, List<String> ids) {
+                return queues;
+            }
+        });
+        subscribe();
     }
 
     /** Starts with all of a broker's queues, but fetches nothing until {@link #resume}. */

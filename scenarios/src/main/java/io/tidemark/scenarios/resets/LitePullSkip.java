@@ -52,7 +52,7 @@ record LitePullSkip(Distribution release) implements Scenario {
             holdsWithin(Subscription.COMMIT_CYCLE, () -> !orders.offsetsAt(broker).equals(allAt(END)));
         }
         LitePullApplication restarted = orders.litePullConsumer();
-        restarted.subscribe();
+        restarted.subscribeAlone();
         orders.sendAndAwait(restarted::received);
         long skipped = Subscription.below(restarted.received(), END);
         orders.expect("the restarted consumer receives " + skipped + " of the skipped messages", skipped == 0);
