@@ -69,10 +69,13 @@ final class ReplayingGroup {
     }
 
     /** Starts the consumer at the end of the topic. */
-    void start(Broker master) throws IOException, MQClientException {
-        for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
-            master.admin().commit(name, name, queueId, QUEUE_MESSAGES);
-        }
+    void start(Broker master) throws MQClientException {
+        master.process().await(master + " acknowledges the commits of " + name, () -> {
+            for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
+                master.admin().commit(name, name, queueId, QUEUE_MESSAGES);
+            }
+            return true;
+        });
         consumer.client.start();
         master.process().await(name + " has its queues", () -> consumer.queues().size() == Traffic.QUEUES);
     }
@@ -117,7 +120,7 @@ final class ReplayingGroup {
     Replay takeReplay(Fault fault, Outcome outcome) throws TidemarkException {
         List<Long> deliveries = deliveries();
         boolean isJudged = isReset && site.side().hasPlugin();
-        // A replay that begins after the master's death is not that master's secret, unless Tidemark was down too.
+        // If the replay began after the master's death, Tidemark learns of it from another broker, unless Tidemark was down too.
         boolean mayRunTwice = isJudged
                 && fault.kind().hitsMaster()
                 && !wasConfirmed
