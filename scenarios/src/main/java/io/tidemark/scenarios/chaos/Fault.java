@@ -24,7 +24,10 @@ record Fault(FaultKind kind, Duration lead, Duration length, int target, boolean
 
     /** Whether an operator resets a running group shortly before this fault. */
     boolean followsReset() {
-        return kind != FaultKind.FULL_DISK && kind != FaultKind.RESET_PAIR && kind != FaultKind.IDLE && target / 30 % 3 < 2;
+        return kind != FaultKind.FULL_DISK
+                && kind != FaultKind.RESET_PAIR
+                && kind != FaultKind.IDLE
+                && target / 30 % 3 < 2;
     }
 
     /** Returns the time between that reset and the last preparations for the fault. */

@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.chaos;
 
-
 import io.tidemark.scenarios.traffic.Traffic;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +24,9 @@ record Replay(int expected, List<Long> deliveries, boolean isReportedLost, boole
 
     List<String> violations() {
         if (expected == 0) {
-            return deliveries.isEmpty() ? List.of() : List.of(deliveries.size() + " messages were replayed without a reset");
+            return deliveries.isEmpty()
+                    ? List.of()
+                    : List.of(deliveries.size() + " messages were replayed without a reset");
         }
         List<String> violations = new ArrayList<>();
         int missing = expected - bodies().size();

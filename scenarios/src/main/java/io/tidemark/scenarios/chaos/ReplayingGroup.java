@@ -61,7 +61,12 @@ final class ReplayingGroup {
         site.createGroup(name);
         Broker master = site.awaitHealthy();
         for (int id = 0; id < MESSAGES; id++) {
-            master.admin().send(name, id % Traffic.QUEUES, Map.of(), Integer.toString(id).getBytes(US_ASCII));
+            master.admin()
+                    .send(
+                            name,
+                            id % Traffic.QUEUES,
+                            Map.of(),
+                            Integer.toString(id).getBytes(US_ASCII));
         }
         consumer = stage.own(new CountingConsumer(stage.nameServer(), name, name));
         consumer.client.setPullBatchSize(1);
@@ -96,9 +101,13 @@ final class ReplayingGroup {
     /** Records whether Tidemark already knows that the consumer has moved on from the reset. */
     void beforeFault(Broker master) throws TidemarkException {
         if (isReset && site.side().hasPlugin()) {
-            wasConfirmed = !tidemark.isHeld(master, name, name) && !tidemark.offsets(master, name, name).containsValue(0L);
+            wasConfirmed = !tidemark.isHeld(master, name, name)
+                    && !tidemark.offsets(master, name, name).containsValue(0L);
             int before = taken;
-            begunAtExit = master.process().process().onExit().thenApply(ended -> consumer.received().size() > before);
+            begunAtExit = master.process()
+                    .process()
+                    .onExit()
+                    .thenApply(ended -> consumer.received().size() > before);
         }
     }
 
@@ -120,25 +129,29 @@ final class ReplayingGroup {
     Replay takeReplay(Fault fault, Outcome outcome) throws TidemarkException {
         List<Long> deliveries = deliveries();
         boolean isJudged = isReset && site.side().hasPlugin();
-        // If the replay began after the master's death, Tidemark learns of it from another broker, unless Tidemark was down too.
+        // If the replay began after the master's death, Tidemark learns of it from another broker, unless Tidemark was
+        // down too.
         boolean mayRunTwice = isJudged
                 && fault.kind().hitsMaster()
                 && !wasConfirmed
                 && (begunAtExit.getNow(true) || outcome.causes().contains(Cause.NO_TIDEMARK_LEADER));
-        Replay replay = new Replay(isReset ? MESSAGES : 0, deliveries, isJudged && isReportedLost(outcome), mayRunTwice);
+        Replay replay =
+                new Replay(isReset ? MESSAGES : 0, deliveries, isJudged && isReportedLost(outcome), mayRunTwice);
         taken += deliveries.size();
         isReset = false;
         return replay;
     }
 
     private boolean isSettledInTidemark(Broker master) throws TidemarkException {
-        return !tidemark.isHeld(master, name, name) && tidemark.offsets(master, name, name).equals(allAt(QUEUE_MESSAGES));
+        return !tidemark.isHeld(master, name, name)
+                && tidemark.offsets(master, name, name).equals(allAt(QUEUE_MESSAGES));
     }
 
     /** The cause lasts for an hour, so it counts only with an event that is newer than the reset. */
     private boolean isReportedLost(Outcome outcome) throws TidemarkException {
         return (tidemark.hasLostReset(name) && tidemark.events(name).get(0).kind() == HistoryEvent.Kind.REWIND)
-                || outcome.warnings().stream().anyMatch(warning -> warning.line().contains(name));
+                || outcome.warnings().stream()
+                        .anyMatch(warning -> warning.line().contains(name));
     }
 
     private List<Long> deliveries() {

@@ -47,7 +47,7 @@ final class RunCommand implements Callable<Integer> {
                     "Scenario names from 'list'; 'safety' for those that show that the plug-in is never worse than stock; "
                             + "'failures' for power cuts, partitions, pauses and fail-backs; "
                             + "'resets' for resets that meet restarts, failovers and unusual consumers; "
- + "'saves' for brokers that end while they save their offsets; "
+                            + "'saves' for brokers that end while they save their offsets; "
                             + "'survivors' for consumers that outlive their master; "
                             + "'verdicts' for those that test 'tidemark brokers check'; "
                             + "'delayed' for those with delayed, retried, timer and transactional messages; or 'all'.")

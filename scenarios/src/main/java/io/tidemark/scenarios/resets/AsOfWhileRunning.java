@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.resets;
 
-
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.scenarios.clients.CountingConsumer;
 import io.tidemark.scenarios.rocketmq.Distribution;
@@ -46,10 +45,20 @@ record AsOfWhileRunning() implements Scenario {
         orders.awaitAt(orders.broker, RECORDED);
         CountingConsumer consumer = orders.pushConsumer();
         consumer.client.start();
-        orders.broker.process().await("Tidemark knows that the group runs", () -> stage.tidemark().client().lag().group(orders.group)
-                .flatMap(lag -> lag.group().consumers())
-                .orElse(0L) > 0);
-        orders.broker.process().await("the first half of a minute", () -> Instant.now().getEpochSecond() % 60 <= LATEST_START_SECOND);
+        orders.broker
+                .process()
+                .await(
+                        "Tidemark knows that the group runs",
+                        () -> stage.tidemark()
+                                        .client()
+                                        .lag()
+                                        .group(orders.group)
+                                        .flatMap(lag -> lag.group().consumers())
+                                        .orElse(0L)
+                                > 0);
+        orders.broker
+                .process()
+                .await("the first half of a minute", () -> Instant.now().getEpochSecond() % 60 <= LATEST_START_SECOND);
         long minute = Instant.now().getEpochSecond() / 60;
         orders.fillTo(AT_THE_TIME);
         orders.awaitInTidemark(AT_THE_TIME);
@@ -63,17 +72,24 @@ record AsOfWhileRunning() implements Scenario {
         Report.requireEqual("the queues of the plan", planned.size(), Traffic.QUEUES);
         orders.fillTo(AT_THE_TIME + 1);
         orders.awaitInTidemark(AT_THE_TIME + 1);
-        stage.report().fault("the group commits again before the next sample", Instant.now().getEpochSecond() / 60 == minute);
+        stage.report()
+                .fault(
+                        "the group commits again before the next sample",
+                        Instant.now().getEpochSecond() / 60 == minute);
 
         operator.reset("--as-of", time.toString(), "--execute");
         HistoryEvent reset = stage.tidemark().events(orders.group).stream()
-                .filter(event -> event.kind() == HistoryEvent.Kind.RESET && event.time().isAfter(time))
+                .filter(event ->
+                        event.kind() == HistoryEvent.Kind.RESET && event.time().isAfter(time))
                 .findFirst()
                 .orElseThrow();
         Map<Integer, Long> executed = new TreeMap<>();
-        reset.changes().forEach(change -> executed.put(change.key().queueId(), change.after().orElseThrow()));
+        reset.changes()
+                .forEach(change ->
+                        executed.put(change.key().queueId(), change.after().orElseThrow()));
         orders.expect(
-                "the plan has %s %s, and --execute sets %s".formatted(planned.values(), warns ? "with a warning" : "without a warning", executed.values()),
+                "the plan has %s %s, and --execute sets %s"
+                        .formatted(planned.values(), warns ? "with a warning" : "without a warning", executed.values()),
                 warns || executed.equals(planned));
     }
 }

@@ -32,7 +32,9 @@ record BroadcastingReset() implements Scenario {
     public void run(Stage stage) throws Exception {
         stage.start(1);
         // Broadcasting consumers would keep their offsets in the user's home. The client reads this once per JVM.
-        System.setProperty("rocketmq.client.localOffsetStoreDir", stage.directory().resolveSibling("broadcast-offsets").toString());
+        System.setProperty(
+                "rocketmq.client.localOffsetStoreDir",
+                stage.directory().resolveSibling("broadcast-offsets").toString());
         stage.sideBySide(BroadcastingReset::run);
     }
 
@@ -45,7 +47,9 @@ record BroadcastingReset() implements Scenario {
             instance.client.setMessageModel(MessageModel.BROADCASTING);
             instance.client.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
             instance.client.start();
-            orders.broker.process().await("an instance reads the topic", () -> Subscription.missing(instance.received(), 0, END) == 0);
+            orders.broker
+                    .process()
+                    .await("an instance reads the topic", () -> Subscription.missing(instance.received(), 0, END) == 0);
             instances.add(instance);
         }
 
@@ -60,7 +64,9 @@ record BroadcastingReset() implements Scenario {
         // New messages end the long polls.
         orders.fillTo(END + 1);
         long oneReplay = (INSTANCES + 1) * END * Traffic.QUEUES;
-        holdsWithin(Subscription.DELIVERY_TIMEOUT, () -> Subscription.below(Subscription.receivedBy(instances), END) >= oneReplay);
+        holdsWithin(
+                Subscription.DELIVERY_TIMEOUT,
+                () -> Subscription.below(Subscription.receivedBy(instances), END) >= oneReplay);
         List<Long> replayed = instances.stream()
                 .map(instance -> Subscription.below(instance.received(), END) - END * Traffic.QUEUES)
                 .toList();

@@ -44,7 +44,8 @@ record CommitAfterSearch() implements Scenario {
 
     private static boolean run(Side side) throws Exception {
         Subscription orders = Subscription.onNewBroker(side, Distribution.V5_5_1);
-        Subscription stopped = new Subscription(side, orders.broker, "stopped-" + side.topic(), "stopped-" + side.group());
+        Subscription stopped =
+                new Subscription(side, orders.broker, "stopped-" + side.topic(), "stopped-" + side.group());
         for (Subscription subscription : List.of(orders, stopped)) {
             subscription.fillTo(MIDDLE, END);
             subscription.commit(START);
@@ -71,17 +72,23 @@ record CommitAfterSearch() implements Scenario {
 
     private static void checkError(Subscription subscription, String when, RemotingCommand response) {
         subscription.expect(
-                "a commit %s gets code %d (%s)".formatted(when, response.getCode(), Objects.toString(response.getRemark(), "no remark")),
-                response.getCode() == ResponseCode.SYSTEM_ERROR && String.valueOf(response.getRemark()).contains("not durable in Tidemark"));
+                "a commit %s gets code %d (%s)"
+                        .formatted(when, response.getCode(), Objects.toString(response.getRemark(), "no remark")),
+                response.getCode() == ResponseCode.SYSTEM_ERROR
+                        && String.valueOf(response.getRemark()).contains("not durable in Tidemark"));
     }
 
     /** Sends the requests of {@code mqadmin resetOffsetByTime} for a stopped group. */
     private static void checkAdminReset(Subscription stopped, long target) throws IOException {
         List<Integer> codes = new ArrayList<>();
         try (Remoting tool = new Remoting()) {
-            tool.call(stopped.broker.address(), RequestCode.GET_CONSUME_STATS, Map.of("consumerGroup", stopped.group, "topic", stopped.topic));
+            tool.call(
+                    stopped.broker.address(),
+                    RequestCode.GET_CONSUME_STATS,
+                    Map.of("consumerGroup", stopped.group, "topic", stopped.topic));
             for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
-                codes.add(commit(tool, stopped, queueId, search(tool, stopped, queueId, stopped.timeOf(target))).getCode());
+                codes.add(commit(tool, stopped, queueId, search(tool, stopped, queueId, stopped.timeOf(target)))
+                        .getCode());
             }
         }
         Map<Integer, Long> offsets = stopped.offsetsAt(stopped.broker);
@@ -90,14 +97,25 @@ record CommitAfterSearch() implements Scenario {
                 codes.stream().allMatch(code -> code == ResponseCode.SUCCESS) && offsets.equals(allAt(target)));
     }
 
-    private static long search(Remoting connection, Subscription subscription, int queueId, long millis) throws IOException {
+    private static long search(Remoting connection, Subscription subscription, int queueId, long millis)
+            throws IOException {
         Map<String, ?> fields = Map.of("topic", subscription.topic, "queueId", queueId, "timestamp", millis);
-        RemotingCommand response = connection.call(subscription.broker.address(), RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, fields);
+        RemotingCommand response =
+                connection.call(subscription.broker.address(), RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, fields);
         return Long.parseLong(String.valueOf(response.getExtFields().get("offset")));
     }
 
-    private static RemotingCommand commit(Remoting connection, Subscription subscription, int queueId, long offset) throws IOException {
-        Map<String, ?> fields = Map.of("topic", subscription.topic, "consumerGroup", subscription.group, "queueId", queueId, "commitOffset", offset);
+    private static RemotingCommand commit(Remoting connection, Subscription subscription, int queueId, long offset)
+            throws IOException {
+        Map<String, ?> fields = Map.of(
+                "topic",
+                subscription.topic,
+                "consumerGroup",
+                subscription.group,
+                "queueId",
+                queueId,
+                "commitOffset",
+                offset);
         return connection.send(subscription.broker.address(), RequestCode.UPDATE_CONSUMER_OFFSET, fields, null);
     }
 }

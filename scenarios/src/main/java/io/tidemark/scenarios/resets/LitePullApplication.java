@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.resets;
 
-
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.NameServer;
@@ -111,7 +110,9 @@ final class LitePullApplication implements AutoCloseable {
     private void poll() {
         while (!closed.isDone()) {
             for (MessageExt message : client.poll(100)) {
-                closed.copy().completeOnTimeout(true, messageTime.toMillis(), TimeUnit.MILLISECONDS).join();
+                closed.copy()
+                        .completeOnTimeout(true, messageTime.toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
                 received.add(Traffic.idOf(message));
             }
         }

@@ -46,8 +46,12 @@ record LitePullReplay(Distribution release) implements Scenario {
             application.slowDown();
             application.subscribe();
         }
-        orders.broker.process().await("the consumers share the queues", () -> first.stream()
-                .allMatch(application -> application.queues() == Traffic.QUEUES / first.size()));
+        orders.broker
+                .process()
+                .await(
+                        "the consumers share the queues",
+                        () -> first.stream()
+                                .allMatch(application -> application.queues() == Traffic.QUEUES / first.size()));
         new Operator(orders).checkWarning("lite pull", "--to-offset", Long.toString(TARGET));
 
         side.meet();
@@ -63,11 +67,14 @@ record LitePullReplay(Distribution release) implements Scenario {
         }
         holdsWithin(REPLAY_TIMEOUT, () -> missing(all) == 0);
         int missing = missing(all);
-        orders.expect("%d of the replay's %d messages are missing".formatted(missing, (END - TARGET) * Traffic.QUEUES), missing == 0);
+        orders.expect(
+                "%d of the replay's %d messages are missing".formatted(missing, (END - TARGET) * Traffic.QUEUES),
+                missing == 0);
         return true;
     }
 
     private static int missing(List<LitePullApplication> applications) {
-        return Subscription.missing(applications.stream().flatMap(each -> each.received().stream()).toList(), TARGET, END);
+        return Subscription.missing(
+                applications.stream().flatMap(each -> each.received().stream()).toList(), TARGET, END);
     }
 }

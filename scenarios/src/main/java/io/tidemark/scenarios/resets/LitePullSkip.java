@@ -42,14 +42,18 @@ record LitePullSkip(Distribution release) implements Scenario {
         try (LitePullApplication slow = orders.litePullConsumer()) {
             slow.slowDown();
             slow.subscribe();
-            broker.process().await("the consumer commits", () -> orders.offsetsAt(broker).values().stream().anyMatch(offset -> offset > START));
+            broker.process()
+                    .await(
+                            "the consumer commits",
+                            () -> orders.offsetsAt(broker).values().stream().anyMatch(offset -> offset > START));
             orders.reset(END);
             // The consumer pulls at the target, and commits an old offset.
             Thread.sleep(Subscription.COMMIT_CYCLE.toMillis());
             broker.stop();
             broker.start();
             orders.awaitRegistered(slow.client);
-            holdsWithin(Subscription.COMMIT_CYCLE, () -> !orders.offsetsAt(broker).equals(allAt(END)));
+            holdsWithin(
+                    Subscription.COMMIT_CYCLE, () -> !orders.offsetsAt(broker).equals(allAt(END)));
         }
         LitePullApplication restarted = orders.litePullConsumer();
         restarted.subscribeAlone();

@@ -58,7 +58,8 @@ record ManyPauses() implements Scenario {
         List<Broker> brokers = new ArrayList<>();
         List<Subscription> subscriptions = new ArrayList<>();
         for (int i = 0; i < BROKERS; i++) {
-            Broker broker = side.broker("broker" + i, "broker" + i + "-" + side.name(), Distribution.V4_9, JavaRuntime.current());
+            Broker broker = side.broker(
+                    "broker" + i, "broker" + i + "-" + side.name(), Distribution.V4_9, JavaRuntime.current());
             broker.start();
             brokers.add(broker);
             for (int topic = 0; topic < TOPICS; topic++) {
@@ -73,7 +74,8 @@ record ManyPauses() implements Scenario {
         startConsumers(subscriptions, deliveries);
 
         if (side.hasPlugin()) {
-            new OperatorTools(stage).tidemark("offsets", "reset", "--group", group, "--all-topics", "--to-earliest", "--execute");
+            new OperatorTools(stage)
+                    .tidemark("offsets", "reset", "--group", group, "--all-topics", "--to-earliest", "--execute");
         } else {
             for (Subscription subscription : subscriptions) {
                 subscription.reset(0);
@@ -90,14 +92,20 @@ record ManyPauses() implements Scenario {
         int different = Set.copyOf(deliveries).size();
         Subscription any = subscriptions.get(0);
         any.expect(
-                "%d of %d messages are replayed, with %d repeats".formatted(different, messages, deliveries.size() - different),
+                "%d of %d messages are replayed, with %d repeats"
+                        .formatted(different, messages, deliveries.size() - different),
                 different == messages && deliveries.size() == messages);
         if (side.hasPlugin()) {
             any.expect("the consumers commit the ends, and no reset holds them", ended);
             any.expect("the group never has the cause reset-lost", !hadCause.get());
-            long events = stage.tidemark().events(group).stream().filter(event -> event.reason().contains("reset lost")).count();
+            long events = stage.tidemark().events(group).stream()
+                    .filter(event -> event.reason().contains("reset lost"))
+                    .count();
             any.expect("the history has " + events + " events of a lost reset", events == 0);
-            long lines = brokers.stream().flatMap(broker -> broker.log().stream()).filter(line -> line.contains("reset it again")).count();
+            long lines = brokers.stream()
+                    .flatMap(broker -> broker.log().stream())
+                    .filter(line -> line.contains("reset it again"))
+                    .count();
             any.expect("the brokers log " + lines + " times that the group must be reset again", lines == 0);
         }
         return true;
@@ -107,7 +115,8 @@ record ManyPauses() implements Scenario {
     @SuppressWarnings("deprecation") // the client has no other way to its offsets
     private static void startConsumers(List<Subscription> subscriptions, Queue<String> deliveries) throws Exception {
         Subscription first = subscriptions.get(0);
-        List<String> topics = subscriptions.stream().map(each -> each.topic).distinct().toList();
+        List<String> topics =
+                subscriptions.stream().map(each -> each.topic).distinct().toList();
         List<CountingConsumer> consumers = new ArrayList<>();
         for (int i = 0; i < BROKERS; i++) {
             CountingConsumer consumer = first.pushConsumer();
@@ -122,9 +131,17 @@ record ManyPauses() implements Scenario {
             consumers.add(consumer);
             consumer.client.start();
         }
-        first.broker.process().await("the consumers share the queues", () -> consumers.stream()
-                .allMatch(consumer -> topics.stream()
-                        .allMatch(topic -> consumer.client.getOffsetStore().cloneOffsetTable(topic).size() == Traffic.QUEUES)));
+        first.broker
+                .process()
+                .await(
+                        "the consumers share the queues",
+                        () -> consumers.stream()
+                                .allMatch(consumer -> topics.stream()
+                                        .allMatch(topic -> consumer.client
+                                                        .getOffsetStore()
+                                                        .cloneOffsetTable(topic)
+                                                        .size()
+                                                == Traffic.QUEUES)));
     }
 
     private static boolean areSettled(List<Subscription> subscriptions) throws IOException, TidemarkException {

@@ -50,7 +50,10 @@ record Operator(Subscription subscription) {
     private void check(String claim, Callable<String> command, Predicate<String> isWanted) throws InterruptedException {
         if (subscription.side.hasPlugin()) {
             subscription.stage.report().check(claim, () -> {
-                if (!holdsWithin(REPORT_TIMEOUT, Duration.ofSeconds(2), () -> command.call().lines().anyMatch(isWanted))) {
+                if (!holdsWithin(
+                        REPORT_TIMEOUT,
+                        Duration.ofSeconds(2),
+                        () -> command.call().lines().anyMatch(isWanted))) {
                     throw new IllegalStateException("it prints\n" + command.call());
                 }
             });
@@ -58,7 +61,9 @@ record Operator(Subscription subscription) {
     }
 
     private String[] resetCommand(String... options) {
-        return Stream.concat(Stream.of("offsets", "reset", "--group", subscription.group, "--topic", subscription.topic), Stream.of(options))
+        return Stream.concat(
+                        Stream.of("offsets", "reset", "--group", subscription.group, "--topic", subscription.topic),
+                        Stream.of(options))
                 .toArray(String[]::new);
     }
 

@@ -80,18 +80,26 @@ record QueriesAtPromotion() implements Scenario {
         orders.commit(COMMITTED);
         links.getOrDefault(follower, List.of()).forEach(link -> link.delay(LINK_DELAY));
         if (side.hasPlugin()) {
-            follower.process().await(follower + " returns Tidemark's offset", () -> query(orders, follower, 0).equals(Optional.of(COMMITTED)));
+            follower.process()
+                    .await(
+                            follower + " returns Tidemark's offset",
+                            () -> query(orders, follower, 0).equals(Optional.of(COMMITTED)));
         }
         Queue<Long> offsets = new ConcurrentLinkedQueue<>();
         AtomicBoolean ended = new AtomicBoolean();
         List<Thread> clients = IntStream.range(0, CLIENTS)
-                .mapToObj(i -> new Thread(() -> queryUntil(ended, orders, follower, i % Traffic.QUEUES, offsets), "query-" + i))
+                .mapToObj(i -> new Thread(
+                        () -> queryUntil(ended, orders, follower, i % Traffic.QUEUES, offsets), "query-" + i))
                 .toList();
         clients.forEach(Thread::start);
         try {
             follower.process().await("the queries flow", () -> offsets.size() >= CLIENTS);
             DLedgerTransfer transfer = new DLedgerTransfer(side.stage().remoting(), members);
-            side.stage().report().fault(side.name() + ": the follower's table is stale", orders.offsetsAt(follower).equals(allAt(COPIED)));
+            side.stage()
+                    .report()
+                    .fault(
+                            side.name() + ": the follower's table is stale",
+                            orders.offsetsAt(follower).equals(allAt(COPIED)));
             leader.process().await(leader + " steps down", () -> transfer.request(leader, follower));
             replicas.awaitMasterAmong(List.of(follower));
             int before = offsets.size();
@@ -102,12 +110,16 @@ record QueriesAtPromotion() implements Scenario {
                 client.join();
             }
         }
-        List<Long> stale = offsets.stream().filter(offset -> offset != COMMITTED).toList();
-        orders.expect("%d of %d queries get a stale offset %s".formatted(stale.size(), offsets.size(), Set.copyOf(stale)), stale.isEmpty());
+        List<Long> stale =
+                offsets.stream().filter(offset -> offset != COMMITTED).toList();
+        orders.expect(
+                "%d of %d queries get a stale offset %s".formatted(stale.size(), offsets.size(), Set.copyOf(stale)),
+                stale.isEmpty());
         replicas.kill();
     }
 
-    private static void queryUntil(AtomicBoolean ended, Subscription orders, Broker broker, int queueId, Queue<Long> offsets) {
+    private static void queryUntil(
+            AtomicBoolean ended, Subscription orders, Broker broker, int queueId, Queue<Long> offsets) {
         while (!ended.get()) {
             Instant sent = Instant.now();
             query(orders, broker, queueId).ifPresent(offset -> {
@@ -124,7 +136,9 @@ record QueriesAtPromotion() implements Scenario {
     /** Returns -1 for "not found", and no offset after an error, which makes a client ask again. */
     private static Optional<Long> query(Subscription orders, Broker broker, int queueId) {
         try {
-            return Optional.of(broker.admin().queryOffset(orders.topic, orders.group, queueId).orElse(-1L));
+            return Optional.of(broker.admin()
+                    .queryOffset(orders.topic, orders.group, queueId)
+                    .orElse(-1L));
         } catch (IOException e) {
             return Optional.empty();
         }

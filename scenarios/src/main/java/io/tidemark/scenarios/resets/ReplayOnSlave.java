@@ -62,7 +62,10 @@ record ReplayOnSlave(Distribution release) implements Scenario {
         for (CountingConsumer consumer : consumers) {
             consumer.client.start();
         }
-        slave.process().await("the replay on the slave", () -> Subscription.missing(Subscription.receivedBy(consumers), TARGET, END) == 0);
+        slave.process()
+                .await(
+                        "the replay on the slave",
+                        () -> Subscription.missing(Subscription.receivedBy(consumers), TARGET, END) == 0);
         orders.awaitAt(slave, END);
         if (side.hasPlugin()) {
             holdsWithin(PASS_ON_TIME, () -> orders.offsetsInTidemark().equals(allAt(END)));

@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.resets;
 
-
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.resets;
 
-
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
@@ -73,6 +72,8 @@ record SeekAfterLoad(Distribution release) implements Scenario {
         job.resume();
         subscription.sendAndAwait(job::received);
         int missing = Subscription.missing(job.received(), SOUGHT, END);
-        subscription.expect("a seek %s skips %d of %d messages".formatted(when, missing, (END - SOUGHT) * Traffic.QUEUES), missing == 0);
+        subscription.expect(
+                "a seek %s skips %d of %d messages".formatted(when, missing, (END - SOUGHT) * Traffic.QUEUES),
+                missing == 0);
     }
 }

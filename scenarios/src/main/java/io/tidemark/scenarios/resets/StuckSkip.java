@@ -35,7 +35,8 @@ record StuckSkip(Distribution release, boolean loadsLate) implements Scenario {
 
     @Override
     public String description() {
-        return "a stuck consumer's backlog is skipped, and the broker restarts with a " + (loadsLate ? "timed-out" : "slow") + " load";
+        return "a stuck consumer's backlog is skipped, and the broker restarts with a "
+                + (loadsLate ? "timed-out" : "slow") + " load";
     }
 
     @Override
@@ -73,9 +74,12 @@ record StuckSkip(Distribution release, boolean loadsLate) implements Scenario {
         }
         restartBeforeLoad(orders, stuck);
         if (side.hasPlugin()) {
-            holdsWithin(Subscription.COMMIT_CYCLE, () -> !orders.offsetsInTidemark().equals(allAt(END)));
+            holdsWithin(
+                    Subscription.COMMIT_CYCLE, () -> !orders.offsetsInTidemark().equals(allAt(END)));
             Map<Integer, Long> stored = orders.offsetsInTidemark();
-            orders.expect("after the load, Tidemark has " + stored.values() + " for a skip to " + END, stored.equals(allAt(END)));
+            orders.expect(
+                    "after the load, Tidemark has " + stored.values() + " for a skip to " + END,
+                    stored.equals(allAt(END)));
             if (earlier.isEmpty()) {
                 operator.checkDescription("A reset is waiting");
             }
@@ -116,9 +120,16 @@ record StuckSkip(Distribution release, boolean loadsLate) implements Scenario {
         consumer.client.setPullThresholdForQueue(1);
         consumer.client.start();
         orders.broker.process().await("the consumer's cache is full", () -> {
-            long full = consumer.client.getDefaultMQPushConsumerImpl().getRebalanceImpl().getProcessQueueTable().values().stream()
-                    .filter(queue -> queue.getMsgCount().get() > 0)
-                    .count();
+            long full =
+                    consumer
+                            .client
+                            .getDefaultMQPushConsumerImpl()
+                            .getRebalanceImpl()
+                            .getProcessQueueTable()
+                            .values()
+                            .stream()
+                            .filter(queue -> queue.getMsgCount().get() > 0)
+                            .count();
             return full == (others.size() + 1L) * Traffic.QUEUES;
         });
         return consumer;
@@ -135,12 +146,18 @@ record StuckSkip(Distribution release, boolean loadsLate) implements Scenario {
         broker.awaitStarted();
         orders.awaitRegistered(stuck.client);
         if (hasPlugin && loadsLate) {
-            broker.process().await("the load times out", () -> broker.pluginWarnings().stream()
-                    .anyMatch(warning -> warning.kind().equals(PluginWarning.TIMED_OUT_LOAD)));
+            broker.process()
+                    .await(
+                            "the load times out",
+                            () -> broker.pluginWarnings().stream()
+                                    .anyMatch(warning -> warning.kind().equals(PluginWarning.TIMED_OUT_LOAD)));
         }
         // A broker may drop the old commit, so the table need not show its arrival.
         holdsWithin(Subscription.COMMIT_CYCLE, () -> orders.offsetsAt(broker).equals(allAt(STUCK)));
-        orders.stage.report().note(orders.side.name() + ": the restarted broker has " + orders.offsetsAt(broker).values());
+        orders.stage
+                .report()
+                .note(orders.side.name() + ": the restarted broker has "
+                        + orders.offsetsAt(broker).values());
         if (hasPlugin) {
             orders.stage.tidemark().cluster().resumeAll();
             broker.awaitAttachedIfConfigured();

@@ -76,10 +76,18 @@ final class Subscription {
     void fillTo(long... ends) throws IOException, InterruptedException {
         for (long next : ends) {
             for (long id : ids(end, next)) {
-                broker.admin().send(topic, (int) (id % Traffic.QUEUES), Map.of(), Long.toString(id).getBytes(US_ASCII));
+                broker.admin()
+                        .send(
+                                topic,
+                                (int) (id % Traffic.QUEUES),
+                                Map.of(),
+                                Long.toString(id).getBytes(US_ASCII));
             }
             end = next;
-            broker.process().await(topic + " ends at " + next, () -> broker.admin().ends(topic, Traffic.QUEUES).equals(allAt(next)));
+            broker.process()
+                    .await(
+                            topic + " ends at " + next,
+                            () -> broker.admin().ends(topic, Traffic.QUEUES).equals(allAt(next)));
             // Keeps the boundary's millisecond apart from those of its neighbours.
             Thread.sleep(5);
             boundaryMillis.put(next, System.currentTimeMillis());
@@ -102,8 +110,10 @@ final class Subscription {
             return;
         }
         long millis = target == end ? -1 : timeOf(target);
-        Map<String, ?> fields = Map.of("topic", topic, "group", group, "timestamp", millis, "isForce", true, "offset", -1);
-        RemotingCommand response = stage.remoting().send(broker.address(), RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields, null);
+        Map<String, ?> fields =
+                Map.of("topic", topic, "group", group, "timestamp", millis, "isForce", true, "offset", -1);
+        RemotingCommand response =
+                stage.remoting().send(broker.address(), RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields, null);
         if (response.getCode() == ResponseCode.CONSUMER_NOT_ONLINE) {
             commit(target);
         } else {
@@ -122,7 +132,10 @@ final class Subscription {
     }
 
     void awaitAt(Broker member, long offset) {
-        member.process().await(member + " has " + group + " at " + offset, () -> offsetsAt(member).equals(allAt(offset)));
+        member.process()
+                .await(
+                        member + " has " + group + " at " + offset,
+                        () -> offsetsAt(member).equals(allAt(offset)));
     }
 
     Map<Integer, Long> offsetsInTidemark() throws TidemarkException {
@@ -138,7 +151,9 @@ final class Subscription {
 
     /** Returns whether the group has committed the ends of the queues, and no reset holds it. */
     boolean isSettled() throws IOException, TidemarkException {
-        return (!side.hasPlugin() || (!stage.tidemark().isHeld(broker, topic, group) && offsetsInTidemark().equals(allAt(end))))
+        return (!side.hasPlugin()
+                        || (!stage.tidemark().isHeld(broker, topic, group)
+                                && offsetsInTidemark().equals(allAt(end))))
                 && offsetsAt(broker).equals(allAt(end));
     }
 
@@ -154,10 +169,16 @@ final class Subscription {
 
     /** Waits until the broker lists a client as a consumer of the group. */
     void awaitRegistered(ClientConfig client) {
-        broker.process().await(client.getInstanceName() + " has registered", () -> stage.remoting()
-                .callForJson(broker.address(), RequestCode.GET_CONSUMER_LIST_BY_GROUP, Map.of("consumerGroup", group))
-                .toString()
-                .contains(client.getInstanceName()));
+        broker.process()
+                .await(
+                        client.getInstanceName() + " has registered",
+                        () -> stage.remoting()
+                                .callForJson(
+                                        broker.address(),
+                                        RequestCode.GET_CONSUMER_LIST_BY_GROUP,
+                                        Map.of("consumerGroup", group))
+                                .toString()
+                                .contains(client.getInstanceName()));
     }
 
     /** Sends one more message to each queue, and waits until the consumers have received those. */
@@ -188,10 +209,14 @@ final class Subscription {
     }
 
     static List<Long> receivedBy(List<CountingConsumer> consumers) {
-        return consumers.stream().flatMap(consumer -> consumer.received().stream()).toList();
+        return consumers.stream()
+                .flatMap(consumer -> consumer.received().stream())
+                .toList();
     }
 
     private static Set<Long> ids(long from, long to) {
-        return LongStream.range(from * Traffic.QUEUES, to * Traffic.QUEUES).boxed().collect(Collectors.toCollection(TreeSet::new));
+        return LongStream.range(from * Traffic.QUEUES, to * Traffic.QUEUES)
+                .boxed()
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -86,7 +86,8 @@ public final class Side {
     }
 
     /** As {@link #broker(String, Distribution, JavaRuntime)}, for a broker with a {@code brokerName} of its own. */
-    public Broker broker(String instance, String brokerName, Distribution release, JavaRuntime java) throws IOException {
+    public Broker broker(String instance, String brokerName, Distribution release, JavaRuntime java)
+            throws IOException {
         Installation installation = new Installation(directory().resolve(instance), release, java);
         Broker broker = stage.own(new Broker(installation, brokerName, stage.nameServer(), stage.remoting()));
         workload.configure(broker);

@@ -88,7 +88,10 @@ public final class Tidemark implements AutoCloseable {
 
     /** Returns whether a group has the cause {@code reset-lost}. */
     public boolean hasLostReset(String group) throws TidemarkException {
-        return client.lag().group(group).filter(lag -> lag.group().causes().containsKey("reset-lost")).isPresent();
+        return client.lag()
+                .group(group)
+                .filter(lag -> lag.group().causes().containsKey("reset-lost"))
+                .isPresent();
     }
 
     /** Returns a group's events, newest first. */
