@@ -16,10 +16,11 @@ public final class ResetScenarios {
             all.add(new StuckSkip(release, false));
             all.add(new StuckSkip(release, true));
             all.add(new ReplayOnSlave(release));
-            all.add(new SeekAfterLoad(release));
-            all.add(new LitePullReplay(release));
-            all.add(new LitePullSkip(release));
         }
+        // The lite pull consumer of 5.5 pulls with request 361, which a broker of 4.9 lacks.
+        all.add(new SeekAfterLoad(Distribution.V5_5_1));
+        all.add(new LitePullReplay(Distribution.V5_5_1));
+        all.add(new LitePullSkip(Distribution.V5_5_1));
         all.add(new ManyPauses());
         all.add(new CommitAfterSearch());
         all.add(new BroadcastingReset());

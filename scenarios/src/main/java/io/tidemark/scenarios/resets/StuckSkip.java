@@ -89,6 +89,9 @@ record StuckSkip(Distribution release, boolean loadsLate) implements Scenario {
         stuck.client.shutdown();
         stuck.close();
         CountingConsumer restarted = orders.pushConsumer();
+        for (Subscription other : earlier) {
+            restarted.client.subscribe(other.topic, "*");
+        }
         restarted.client.start();
         orders.sendAndAwait(restarted::received);
         orders.broker.process().await("the consumer commits the new messages", orders::isSettled);
