@@ -135,7 +135,9 @@ final class ResetOracle {
             }
             for (int i = reset.commits.size() - 1; i >= 0 && !reset.commits.get(i).isDurable; i--) {
                 Commit commit = reset.commits.get(i);
-                commit.isDurable = commit.broker.equals(route) && isSteadySince(commit.millis);
+                // A slave cannot tell that a surviving consumer has taken a reset which its master has not released.
+                boolean isKnown = commit.broker.isMaster() || reset.wasTakenOnSlave || !world.tidemark.isHeld(position);
+                commit.isDurable = isKnown && commit.broker.equals(route) && isSteadySince(commit.millis);
             }
         });
     }

@@ -23,6 +23,7 @@ record ResetScript(ResetSetup setup, List<Step> steps) {
             Action.START_CONSUMER,
             Action.STOP_CONSUMER,
             Action.KILL_CONSUMER,
+            Action.RECONNECT,
             Action.BLOCK,
             Action.UNBLOCK,
             Action.QUERY,

@@ -37,6 +37,8 @@ final class ResetSimulation {
         START_CONSUMER,
         STOP_CONSUMER,
         KILL_CONSUMER,
+        /** The consumer's connection closes, and its next heartbeat is late. */
+        RECONNECT,
         BLOCK,
         UNBLOCK,
         /** A monitoring tool reads the offsets. */
@@ -110,6 +112,11 @@ final class ResetSimulation {
             case RESET_BY_TOOL -> resetByTool(amount);
             case START_CONSUMER -> startConsumer(amount, setup.kind());
             case STOP_CONSUMER, KILL_CONSUMER -> stopConsumer(amount, action == Action.STOP_CONSUMER);
+            case RECONNECT -> {
+                if (consumer != null) {
+                    consumer.reconnect(1_000 * amount);
+                }
+            }
             case BLOCK, UNBLOCK -> {
                 if (consumer != null) {
                     block(consumer, action == Action.BLOCK);

@@ -46,7 +46,7 @@ class ResetSimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aSeededBugIsFoundAndReducedToAFewSteps(ResetSetup.Bug bug) {
         Optional<ResetScript> failing = LongStream.range(0, SEEDS_PER_BUG_MAX)
-                .mapToObj(tried -> ResetScript.of(likelySeed(bug) + tried, bug))
+                .mapToObj(seed -> ResetScript.of(seed, bug))
                 .filter(script -> script.failure().isPresent())
                 .findFirst();
 
@@ -54,10 +54,5 @@ class ResetSimulationTest {
         ResetScript minimal = failing.orElseThrow().minimal();
         assertThat(minimal.steps()).hasSizeLessThan(12);
         assertThat(minimal.with(ResetSetup.Bug.NONE).failure()).isEmpty();
-    }
-
-    /** Returns where the search starts. An outdated value only makes it slower. */
-    private static long likelySeed(ResetSetup.Bug bug) {
-        return bug == ResetSetup.Bug.EARLY_COMMIT_COUNTS ? 539 : 0;
     }
 }

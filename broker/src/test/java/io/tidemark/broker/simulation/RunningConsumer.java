@@ -188,6 +188,11 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         }
     }
 
+    void reconnect(int nextHeartbeatMillis) {
+        heartbeatMillis = nextHeartbeatMillis;
+        connect(null);
+    }
+
     private void disconnect() {
         link.isOpen = false;
         isRegistered = false;

@@ -56,6 +56,7 @@ final class Reader {
     boolean chooses;
 
     boolean wasSentRequest;
+    boolean hasHandledRequest;
 
     /** The offset that the client was sent to. */
     long sentTo = NONE;
@@ -103,6 +104,7 @@ final class Reader {
         hasAskedAsConsumer = asConsumer;
         if (requested.remove(Long.valueOf(committed))) {
             committed = NONE;
+            hasHandledRequest = true;
         }
     }
 
@@ -110,8 +112,33 @@ final class Reader {
      * Whether a commit may be the target of a request 220. The Java client can take a queue between two pauses, and handle the request long
      * after it has followed the reset, or a later one. If it has only got that far by itself, it repeats the commit within 5 s.
      */
-    boolean mayHandleRequest(long offset) {
-        return offset != committed && requested.contains(offset);
+    boolean mayHandleRequest(long offset, long target) {
+        // An admin tool's second request has dropped whatever the client has fetched since its first.
+        return offset != committed && requested.contains(offset) && (offset != target || !hasHandledRequest);
+    }
+
+    /**
+     * Whether a commit is the offset of a long poll from before the reset, and beyond all that the client has fetched since. A Java client
+     * without a free callback thread processes that poll's response after request 220, and then commits that offset throughout its replay.
+     */
+    boolean hasOldPollsOffset(long offset, long reached, long served) {
+        return state == State.CURRENT
+                && wasSentRequest
+                && offset > Math.max(pulledFrom, served)
+                && offset >= reached
+                && offset <= Math.max(reached, oldMax);
+    }
+
+    /** Joins the reader of the same client's later connection, and returns the one that stays. */
+    Reader join(Reader later) {
+        if (later.state != State.UNTOLD) {
+            later.requested.addAll(requested);
+            return later;
+        }
+        if (later.asked != NONE) {
+            query(later.asked, true);
+        }
+        return this;
     }
 
     /** Notes the sender of an old commit. The wait for an untold consumer begins with the first that shows it to be registered. */
@@ -149,13 +176,14 @@ final class Reader {
     /**
      * Returns whether a commit of a {@code PULLING} client is, or may be, from before the reset. Such a client fetches ahead of its
      * application, so a commit of its old offset can also be the end of a quick replay. To store it too early would skip the replay, and
-     * never to store it would freeze the offset. It is stored once it has stood for longer than a working application needs.
+     * never to store it would freeze the offset. If no later message has been fetched, it is stored once it has stood for longer
+     * than a working application needs.
      */
     boolean isOldCommit(long offset, long nowNanos) {
-        if (offset <= sentTo || offset < oldMin || offset > oldMax) {
+        if (offset < sentTo || offset < oldMin || offset > oldMax) {
             return offset < sentTo;
         }
         sinceNanos = offset == committed ? sinceNanos : nowNanos;
-        return offset > pulledTo || nowNanos - sinceNanos < OLD_COMMIT_NANOS;
+        return offset > pulledTo || offset < pulledFrom || nowNanos - sinceNanos < OLD_COMMIT_NANOS;
     }
 }

@@ -124,8 +124,15 @@ final class Reset {
     /** Returns a client's reader, which is created if necessary. */
     Reader reader(Client client, long nowNanos) {
         Reader found = null;
-        for (Reader reader : readers) {
-            found = reader.client.is(client) || (found == null && reader.client.mayBe(client)) ? reader : found;
+        for (Reader reader : readers.toArray(new Reader[0])) {
+            if (found != null && found.client.is(client) && reader.client.is(client)) {
+                // The heartbeat shows that a new connection belongs to a known consumer.
+                Reader joined = found.join(reader);
+                readers.remove(joined.equals(found) ? reader : found);
+                found = joined;
+            } else if (reader.client.is(client) || (found == null && reader.client.mayBe(client))) {
+                found = reader;
+            }
         }
         if (found == null) {
             found = new Reader(client, nowNanos);
@@ -211,7 +218,7 @@ final class Reset {
                 }
                 break;
             case PULLING:
-                isSettled |= offset != reader.sentTo;
+                isSettled |= reader.chooses && offset != reader.sentTo;
                 if (offset < reader.sentTo) {
                     reader.enter(Reader.State.CURRENT, nowNanos);
                 }
@@ -224,7 +231,10 @@ final class Reset {
             case CURRENT:
                 break;
         }
-        reader.hasOwnOffset |= reader.isBehind();
+        if (reader.isBehind()) {
+            reader.hasOwnOffset = true;
+            reader.oldMax = Math.max(reader.oldMax, offset);
+        }
     }
 
     /** @param wasTold false if the client came to the offset by itself, so that it has no higher one from before */
@@ -249,10 +259,17 @@ final class Reset {
     Commit commit(Sender sender, long offset, long served, boolean isForced, long nowNanos) {
         Reader reader = reader(sender.client, nowNanos);
         reader.seenNanos = nowNanos;
-        boolean isLateRequest = !observes && !sender.waits && reader.mayHandleRequest(offset);
+        boolean isLateRequest = !observes && !sender.waits && reader.mayHandleRequest(offset, target);
+        if (!observes
+                && state == State.FOLLOWED
+                && reader.hasOldPollsOffset(offset, reached, sender.isPull() ? NONE : served)) {
+            reader.enter(Reader.State.UNTOLD, nowNanos);
+            reader.hasOwnOffset = true;
+            wakeNanos = nowNanos;
+        }
         if (reader.state == Reader.State.PULLING) {
             reader.pulledTo = Math.max(reader.pulledTo, served);
-            if (sender.waits || !reader.isOldCommit(offset, nowNanos)) {
+            if (sender.waits || (sender.isPull() && offset == reader.sentTo) || !reader.isOldCommit(offset, nowNanos)) {
                 reader.enter(Reader.State.CURRENT, nowNanos);
                 isSettled = true;
             }

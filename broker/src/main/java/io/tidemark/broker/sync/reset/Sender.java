@@ -81,6 +81,10 @@ public final class Sender {
         return mayBeTool(client, !waits);
     }
 
+    boolean isPull() {
+        return pull != null;
+    }
+
     /** Whether this pull needs no heartbeat, and is not a lite pull consumer's. */
     public boolean isStandalone() {
         return pull == Pull.STANDALONE || pull == Pull.MANUAL;

@@ -83,7 +83,28 @@ class OwnOffsetsTest extends ResetFixture {
         assertThat(commit(a, 200)).isEqualTo(1_000);
         assertThat(isHeld()).isTrue();
 
-        pull(a, 1_001);
+        commit(a, 1_001);
+        assertThat(isHeld()).isFalse();
+    }
+
+    @Test
+    void anOldCommitBeforeLaterMessagesIsNeverTheEndOfTheReplay() {
+        Client a = prefetched();
+        pull(a, 210);
+        commit(a, 200);
+        passSeconds(3_600);
+        assertThat(commit(a, 200)).isEqualTo(100);
+        assertThat(status()).isEqualTo("UNMOVED a");
+        assertThat(isHeld()).isTrue();
+    }
+
+    @Test
+    void aJobThatNeverCommitsReleasesTheHoldWithItsPulls() {
+        load(100);
+        Client job = job();
+        pull(job, 100);
+        assertThat(isHeld()).isTrue();
+        pull(job, 132);
         assertThat(isHeld()).isFalse();
     }
 

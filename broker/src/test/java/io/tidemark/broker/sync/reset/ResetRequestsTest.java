@@ -113,12 +113,77 @@ class ResetRequestsTest extends ResetFixture {
         assertThat(commit(a, 100)).isEqualTo(100);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aConsumerWhoseOldLongPollHasRaisedItsOffsetIsSentBack(boolean isInPull) {
+        Client a = push("a");
+        reset(100);
+        pull(a, 205);
+        commit(a, 100);
+        start(a);
+        passSeconds(3);
+        consumers.wakeUps.set(0);
+        if (isInPull) {
+            pull(a, 196);
+        }
+        Sender sender = isInPull ? Sender.ofPull(a, Sender.Pull.PLAIN, false) : Sender.ofCommit(a, true, false);
+
+        assertThat(commit(sender, 205)).isEqualTo(100);
+        assertThat(status()).isEqualTo("WAITING a");
+        passSeconds(1);
+        assertThat(consumers.wakeUps).hasValue(1);
+        assertThat(pull(a, 205)).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"132, 199", "132, 201", "200, 200"})
+    void aCommitThatNoOldLongPollExplainsIsStored(long served, long offset) {
+        Client a = push("a");
+        reset(100);
+        commit(a, 100);
+        start(a);
+        pulledTo(served);
+        assertThat(commit(a, offset)).isEqualTo(offset);
+    }
+
+    @Test
+    void aToolsSecondRequestTakesEffectAsOnStock() {
+        Client a = push("a");
+        resetByTool(150);
+        resetByTool(190);
+        commit(a, 150);
+        start(a);
+        assertThat(commit(a, 200)).isEqualTo(200);
+        assertThat(commit(a, 190)).isEqualTo(190);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aConsumerThatReconnectsDuringItsPausesIsNotToldAgain(boolean queries) {
+        Client first = push("a");
+        reset(100);
+        consumers.registered.remove(first);
+        Client connection = unregistered("a", false);
+        commit(connection, 200);
+        if (queries) {
+            start(connection);
+        }
+        Client a = new Client(connection.link, "a", Client.Style.PUSH, Client.Language.JAVA);
+        consumers.registered.add(a);
+        assertThat(commit(a, 120)).isEqualTo(queries ? 120 : 100);
+        passSeconds(10);
+
+        assertThat(consumers.sent).hasSize(1);
+        assertThat(commit(a, 100)).isEqualTo(queries ? 120 : 100);
+    }
+
     @Test
     void aConsumerThatStopsAtAnEarlierTargetRepeatsItsCommit() {
         Client a = push("a");
         reset(300);
         reset(100);
         start(a);
+        pulledTo(300);
         assertThat(commit(a, 300)).isEqualTo(100);
         assertThat(commit(a, 300)).isEqualTo(300);
     }

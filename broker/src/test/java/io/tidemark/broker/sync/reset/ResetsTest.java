@@ -135,8 +135,10 @@ class ResetsTest extends ResetFixture {
     void aConsumerThatReconnectsHasMissedNothing() {
         load(100);
         start(push("a"));
-        Client again = push("a");
-        assertThat(pull(again, 132)).isEqualTo(SERVED);
+        Client connection = unregistered("a", false);
+        assertThat(pull(connection, 132)).isEqualTo(SERVED);
+        Client again = new Client(connection.link, "a", Client.Style.PUSH, Client.Language.JAVA);
+        assertThat(pull(again, 164)).isEqualTo(SERVED);
         assertThat(commit(again, 140)).isEqualTo(140);
     }
 
