@@ -49,6 +49,10 @@ final class ResetOracle {
         SimulatedBroker takenOn;
 
         boolean wasTakenOnSlave;
+
+        /** Whether a consumer has got the target from a master that had ended by then. */
+        boolean wasToldLate;
+
         boolean isOver;
 
         Reset(int id, long target, long millis, @Nullable SimulatedBroker tools) {
@@ -136,7 +140,9 @@ final class ResetOracle {
             for (int i = reset.commits.size() - 1; i >= 0 && !reset.commits.get(i).isDurable; i--) {
                 Commit commit = reset.commits.get(i);
                 // A slave cannot tell that a surviving consumer has taken a reset which its master has not released.
-                boolean isKnown = commit.broker.isMaster() || reset.wasTakenOnSlave || !world.tidemark.isHeld(position);
+                boolean isKnown = commit.broker.isMaster()
+                        || (reset.wasTakenOnSlave && !reset.wasToldLate)
+                        || !world.tidemark.isHeld(position);
                 commit.isDurable = isKnown && commit.broker.equals(route) && isSteadySince(commit.millis);
             }
         });
@@ -181,8 +187,11 @@ final class ResetOracle {
     /** Returns the offset that a push consumer commits when a broker has told it of a reset. It then queries. */
     Offset told(SimulatedBroker sender, Position position, long offset) {
         Reset reset = latest.get(position);
-        if (reset != null && reset.takenOn != null && !sender.equals(site.route())) {
-            exempt(reset, Exemption.OLD_COMMIT_AFTER_RESTART);
+        if (reset != null && !sender.equals(site.route())) {
+            reset.wasToldLate = true;
+            if (reset.takenOn != null) {
+                exempt(reset, Exemption.OLD_COMMIT_AFTER_RESTART);
+            }
         }
         return new Offset(offset, reset != null && reset.descendants.contains(offset) ? reset.id : 0);
     }

@@ -125,7 +125,8 @@ final class Reader {
         return state == State.CURRENT
                 && wasSentRequest
                 && offset > Math.max(pulledFrom, served)
-                && offset >= reached
+                // RocketMQ 4 counts one message for a pull that waits.
+                && offset >= reached - 1
                 && offset <= Math.max(reached, oldMax);
     }
 

@@ -114,11 +114,14 @@ class ResetRequestsTest extends ResetFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aConsumerWhoseOldLongPollHasRaisedItsOffsetIsSentBack(boolean isInPull) {
+    @CsvSource({"false, 200", "true, 200", "true, 206"})
+    void aConsumerWhoseOldLongPollHasRaisedItsOffsetIsSentBack(boolean isInPull, long reached) {
         Client a = push("a");
+        pulledTo(reached);
         reset(100);
-        pull(a, 205);
+        if (reached < 205) {
+            pull(a, 205);
+        }
         commit(a, 100);
         start(a);
         passSeconds(3);
@@ -136,7 +139,7 @@ class ResetRequestsTest extends ResetFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"132, 199", "132, 201", "200, 200"})
+    @CsvSource({"132, 198", "132, 201", "200, 200"})
     void aCommitThatNoOldLongPollExplainsIsStored(long served, long offset) {
         Client a = push("a");
         reset(100);
