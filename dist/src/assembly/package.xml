@@ -28,6 +28,7 @@
             <directory>../scripts</directory>
             <outputDirectory>bin</outputDirectory>
             <includes>
+                <include>lib/cgroup.sh</include>
                 <include>lib/java.sh</include>
                 <include>lib/site/*</include>
                 <include>lib/start-cache.sh</include>

@@ -41,7 +41,7 @@ class StartCacheTest {
         jar = Files.createDirectories(directory.resolve("package/lib")).resolve("cli.jar");
         cache = directory.resolve("a cache");
         Files.createDirectories(bin.resolve("lib"));
-        for (String script : List.of("tidemark", "start-cache", "lib/java.sh", "lib/start-cache.sh")) {
+        for (String script : List.of("tidemark", "start-cache", "lib/cgroup.sh", "lib/java.sh", "lib/start-cache.sh")) {
             Files.copy(Path.of("../scripts", script), bin.resolve(script));
         }
         Files.write(
