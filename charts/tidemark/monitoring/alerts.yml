@@ -290,7 +290,7 @@ groups:
           severity: critical
         annotations:
           summary: 'The Raft log disk of {{ $labels.instance }} is almost full, or will be within 4 hours{{ if $value }}: {{ $value | humanize1024 }}B free{{ end }}'
-          description: 'Below logFreeBytesMin, the leader rejects all commits. Free some disk space.'
+          description: 'Below logFreeBytesMin, the node cannot lead. If no voter can, all commits are rejected. Free some disk space.'
           runbook: docs/operating/alerts.md#tidemarklogdiskfull
 
       - alert: TidemarkBrokerDetached

@@ -82,7 +82,7 @@ tests:
           - exp_labels: {severity: critical, job: tidemark, instance: n2}
             exp_annotations:
               summary: 'The Raft log disk of n2 is almost full, or will be within 4 hours: 4.657GiB free'
-              description: 'Below logFreeBytesMin, the leader rejects all commits. Free some disk space.'
+              description: 'Below logFreeBytesMin, the node cannot lead. If no voter can, all commits are rejected. Free some disk space.'
               runbook: docs/operating/alerts.md#tidemarklogdiskfull
 
   - name: all nodes are down

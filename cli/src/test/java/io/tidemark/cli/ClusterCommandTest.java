@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.report.NodeWarnings;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,29 @@ class ClusterCommandTest {
                         unheard ->
                                 assertThat(unheard).startsWith("n2 UNHEARD - ").contains("127.0.0.1:3"));
         assertThat(result.err()).contains("n1 leads cluster uuid");
+    }
+
+    @Test
+    void statusFailsWhileNoWriteCanSucceed() {
+        node.warnsOf(NodeWarnings.logDiskFilling(20, 16, "/log"));
+        assertThat(node.run("cluster status").exitCode()).isZero();
+
+        node.warnsOf(NodeWarnings.logDiskFull(16, "/log"));
+        assertNothingCanBeCommitted("full on the leader n1");
+
+        // Each of the two voters is needed for a majority.
+        node.warnsOf(NodeWarnings.logStalled("/log"));
+        assertNothingCanBeCommitted("none is stored on n1");
+        node.warnsOf(NodeWarnings.stalledFollowers(List.of("n2"), 30));
+        assertNothingCanBeCommitted("none is stored on n2");
+    }
+
+    private void assertNothingCanBeCommitted(String why) {
+        CommandRun result = node.run("cluster status -o json");
+        assertThat(result.exitCode()).isEqualTo(3);
+        assertThat(result.err())
+                .containsIgnoringCase("nothing can be committed")
+                .contains(why);
     }
 
     @Test

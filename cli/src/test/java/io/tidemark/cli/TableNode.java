@@ -70,6 +70,7 @@ public final class TableNode implements AutoCloseable {
     private Runnable beforeRead = () -> {};
     private Runnable beforeStatus = () -> {};
     private volatile ExtFields statusFields = ExtFields.EMPTY;
+    private volatile List<String> warnings = List.of();
     private int readsBefore;
 
     /** Null while the node acts as a release that does not know LIST_BROKERS. */
@@ -302,6 +303,10 @@ public final class TableNode implements AutoCloseable {
         statusFields = ExtFields.of(FieldName.VERSION, version);
     }
 
+    void warnsOf(String warning) {
+        warnings = List.of(warning);
+    }
+
     private ExtFields page() {
         return new PageResponseHeader(revision, false, false).toFields();
     }
@@ -322,7 +327,7 @@ public final class TableNode implements AutoCloseable {
                         List.of(
                                 new Member("n1", "127.0.0.1:2", "", true),
                                 new Member("n2", "127.0.0.1:3", otherClient, true)),
-                        List.of())
+                        warnings)
                 .encode();
     }
 

@@ -8,11 +8,13 @@ import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.TableSummary;
+import io.tidemark.core.report.NodeWarnings;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.admin.ElectionTimerWatch;
 import io.tidemark.raft.admin.FormatCompatibility;
 import io.tidemark.raft.admin.LogStallWatch;
 import io.tidemark.raft.admin.NodeAdministration;
+import io.tidemark.raft.admin.SickLeaderWatch;
 import io.tidemark.raft.apply.EntryEffects;
 import io.tidemark.raft.apply.OffsetStateMachine;
 import io.tidemark.raft.cluster.AdmittedNodes;
@@ -134,8 +136,8 @@ final class StoreAssembly {
         faults = new DeferredFaults(host.onFault());
         logDiskFull = new StoreFailure(
                 FailureKind.NO_SPACE,
-                "the log's disk has less than logFreeBytesMin=" + settings.logFreeBytesMin() + " bytes free at "
-                        + settings.logPath() + ", nothing was proposed; free some space");
+                NodeWarnings.logDiskFull(
+                        settings.logFreeBytesMin(), settings.logPath().toString()));
 
         this.storage = resources.add(storage);
         directory = storage.directory();
@@ -153,7 +155,8 @@ final class StoreAssembly {
         groupId = "tidemark-" + identity.clusterId();
 
         table = OffsetTable.empty(identity.initialFormatLevel());
-        tableCapacity = new TableCapacity(table, settings.positionsMax(), TableCapacity.heapBytesMax());
+        tableCapacity = new TableCapacity(
+                table, settings.positionsMax(), settings.positionsReserved(), TableCapacity.heapBytesMax());
         diskSpace = resources.add(new DiskSpace(directory.log(), settings.logFreeBytesMin()));
         localMember = new LocalMember(groupId, members, leadership);
         peers = new PeerDirectory(groupId, rpc, members, localMember::appliedIndex, executor("tidemark-peers"));
@@ -182,6 +185,7 @@ final class StoreAssembly {
                 leadership,
                 batcher,
                 others::connectAndAsk,
+                peers::isSick,
                 new FormatCompatibility(
                         identity.initialFormatLevel(), () -> table.summary().formatLevel()),
                 Duration.ofMillis(settings.electionTimeoutMillis() + settings.electionJitterMillis()));
@@ -236,7 +240,13 @@ final class StoreAssembly {
                         diskSpace::logDiskLow,
                         logDiskFull),
                 new OwnLogRoute(localMember.node(), executor("tidemark-failed-proposals")),
-                new CommitForwarder(groupId, settings.nodeId(), toLeader, leadership::view, System.currentTimeMillis()),
+                new CommitForwarder(
+                        groupId,
+                        settings.nodeId(),
+                        toLeader,
+                        leadership::view,
+                        members::name,
+                        System.currentTimeMillis()),
                 leadership,
                 System::nanoTime,
                 host.observer(),
@@ -295,6 +305,9 @@ final class StoreAssembly {
                         host.troubles(),
                         directory.log()))
                 .start(host.timer(), Duration.ofMillis(settings.electionTimeoutMillis()));
+        resources
+                .add(new SickLeaderWatch(diskSpace::logDiskLow, tableCapacity, administration::handOverFor))
+                .start(host.timer());
         resources.add(stalledFollowers).start(host.timer());
         snapshots.start(host.timer());
         faults.pass();
@@ -313,6 +326,7 @@ final class StoreAssembly {
                                 electionTimer.lacksTimer(),
                                 table.summary().formatLevel())
                         .withClock(System.currentTimeMillis())
+                        .withTableLimits(tableCapacity.commitPositionsMax(), tableCapacity.tableBytesMax())
                         .withLastAddress(
                                 addressRecord.last().map(Object::toString).orElse(""))));
     }
@@ -349,7 +363,13 @@ final class StoreAssembly {
         peers.clock().warning().ifPresent(lines::add);
         if (diskSpace.logDiskLow()) {
             lines.add(logDiskFull.remark());
+        } else if (diskSpace.logDiskFilling()) {
+            lines.add(NodeWarnings.logDiskFilling(
+                    diskSpace.freeBytes(),
+                    settings.logFreeBytesMin(),
+                    settings.logPath().toString()));
         }
+        tableCapacity.warning().ifPresent(lines::add);
         return List.copyOf(lines);
     }
 

@@ -29,6 +29,7 @@ import java.util.Optional;
  *     same limit applies separately to waiting small reads and to waiting large reads
  * @param queuedBytesMax the maximum encoded size of the commits that wait to be proposed
  * @param positionsMax the maximum number of positions in the table; further new positions are rejected
+ * @param positionsReserved how many of those positions commits must leave for resets and clones
  * @param logFreeBytesMin free bytes on the log's disk below which nothing is proposed
  * @param snapshotReserveBytes free bytes that writing a snapshot must leave on its disk
  * @param logBytesMax the log size above which a snapshot does not wait for a follower that is copying the previous one
@@ -54,6 +55,7 @@ public record StoreSettings(
         int queuedCommitsMax,
         long queuedBytesMax,
         long positionsMax,
+        long positionsReserved,
         long logFreeBytesMin,
         long snapshotReserveBytes,
         long logBytesMax,

@@ -30,6 +30,7 @@ public final class TestSettings {
                 65536,
                 1 << 26,
                 1_000_000,
+                0,
                 1 << 20,
                 1 << 20,
                 1 << 30,

@@ -13,7 +13,9 @@ import io.tidemark.client.NodeReport;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
+import io.tidemark.core.report.NodeWarnings;
 import io.tidemark.core.report.SplitCluster;
+import io.tidemark.core.report.Words;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Mixin;
             "Queries the nodes in --server and all members that they report. A member whose client address is "
                     + "unknown has the role UNHEARD. "
                     + "Nodes with the same table hash at the same applied index hold the same offsets. "
-                    + "Exits with code 3 if there is no leader, and 1 if the nodes form several clusters."
+                    + "Exits with code 3 if there is no leader or no write can succeed, and 1 if the nodes form several clusters."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark cluster status --server 10.0.0.1:7911")
@@ -84,11 +86,42 @@ final class ClusterStatusCommand implements Callable<Integer> {
             terminal.say(split.get() + ".");
             return ExitCode.FAILED;
         }
+        Optional<String> blocked = leader.flatMap(found -> whyNoWrites(found, cluster));
+        if (blocked.isPresent()) {
+            terminal.say("nothing can be committed: " + blocked.get() + ".");
+            return ExitCode.UNAVAILABLE;
+        }
         if (output.forPeople()) {
             terminal.say(leader.map(found -> found.name() + " leads cluster " + found.clusterId() + ".")
                     .orElseGet(() -> whyNoLeader(cluster)));
         }
         return leader.isPresent() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
+    }
+
+    /** Returns why no write can succeed although there is a leader. */
+    private static Optional<String> whyNoWrites(NodeStatusBody leader, ClusterStatus cluster) {
+        if (NodeWarnings.isLogDiskFull(leader.trouble())) {
+            return Optional.of("the log's disk is full on the leader " + leader.name() + ". Free some space there");
+        }
+        List<String> voters = leader.members().stream()
+                .filter(Member::voter)
+                .map(Member::name)
+                .toList();
+        List<String> stalled = cluster.nodes().stream()
+                .flatMap(node -> node.status().stream())
+                .filter(node -> voters.contains(node.name()) && NodeWarnings.isLogStalled(node.trouble()))
+                .map(NodeStatusBody::name)
+                .distinct()
+                .toList();
+        // A member that this command cannot reach may still store entries, unless the leader reports that it does not.
+        List<String> idle = NodeWarnings.stalledFollowersIn(leader.trouble());
+        List<String> lost = voters.stream()
+                .filter(voter -> stalled.contains(voter) || idle.contains(voter))
+                .toList();
+        return !lost.isEmpty() && voters.size() - lost.size() <= voters.size() / 2
+                ? Optional.of("a majority of the voters must store each write, but none is stored on "
+                        + Words.some(lost) + ". Check the disks there")
+                : Optional.empty();
     }
 
     /** Returns a node's warning of a split. Older nodes give none, but the ids of their clusters differ. */

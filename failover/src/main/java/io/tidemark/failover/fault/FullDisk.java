@@ -4,7 +4,6 @@ import static io.tidemark.failover.cluster.ClusterNode.REPLICATION_FAULT;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.InvalidRequestException;
-import io.tidemark.client.NoSpaceException;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
@@ -24,9 +23,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * F12: the log disk, the data disk or both are full, in a follower, the leader or all nodes. If the log disk has a reserve,
- * commits are rejected or leadership moves; without one, a node may exit. The published table stays intact. Once there is
- * space, the cluster recovers without manual deletions. The first round is {@link LogReserve}.
+ * F12: the log disk, the data disk or both are full, in a follower, the leader or all nodes. A leader with a full log disk
+ * hands over, unless all log disks are full; then commits are rejected. Without a reserve, a node may exit. The published
+ * table stays intact. Once there is space, the cluster recovers without manual deletions. The first two rounds are {@link
+ * LogReserve}.
  */
 final class FullDisk implements Fault {
 
@@ -41,7 +41,7 @@ final class FullDisk implements Fault {
 
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
 
-    private boolean first = true;
+    private int rounds;
 
     @Override
     public String id() {
@@ -71,16 +71,15 @@ final class FullDisk implements Fault {
 
     @Override
     public int quickRounds() {
-        return 2;
+        return 3;
     }
 
     @Override
     public void strike(Round round) throws Exception {
-        if (first) {
-            first = false;
-            LogReserve.strike(round);
-        } else {
-            strikeAtRandom(round);
+        switch (rounds++) {
+            case 0 -> LogReserve.strikeAll(round);
+            case 1 -> LogReserve.strikeLeader(round);
+            default -> strikeAtRandom(round);
         }
     }
 
@@ -106,8 +105,10 @@ final class FullDisk implements Fault {
             for (ClusterNode node : full) {
                 fill(round, node, log, reserve ? LOG_BYTES_LEFT : 0, data);
             }
-            if (log && full.contains(leader)) {
-                awaitRejectedOrMoved(round, leader);
+            if (log && full.size() > 1) {
+                LogReserve.awaitRejections(round);
+            } else if (log && full.contains(leader)) {
+                LogReserve.requireHandOver(round, leader);
             } else {
                 round.load().awaitAcknowledged(1);
             }
@@ -146,23 +147,6 @@ final class FullDisk implements Fault {
     static void fill(Round round, String name, Path disk, long bytesLeft) throws IOException {
         SmallDisks.fill(disk, bytesLeft);
         round.prove("%,d bytes are left on the disk of %s".formatted(SmallDisks.freeBytes(disk), name));
-    }
-
-    private static void awaitRejectedOrMoved(Round round, ClusterNode leader) {
-        await("commits are rejected for lack of space, or leadership has moved")
-                .atMost(ClusterNode.PATIENCE)
-                .until(() -> rejected(round) > 0
-                        || round.cluster()
-                                .leader()
-                                .filter(now -> !now.equals(leader))
-                                .isPresent());
-        round.prove("%d commits were rejected with NO_SPACE".formatted(rejected(round)));
-    }
-
-    static long rejected(Round round) {
-        return round.observations().errors().stream()
-                .filter(error -> error.failure() instanceof NoSpaceException)
-                .count();
     }
 
     /** Commits more than the full log can take, and less than the other nodes' logs can. */

@@ -3,15 +3,22 @@ package io.tidemark.raft.admin;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.PeerId;
+import io.tidemark.raft.admin.SickLeaderWatch.Sickness;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.cluster.Members;
+import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.write.OffsetCommitBatcher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +32,15 @@ final class LeadershipTransfer {
 
     private static final Duration PAUSE_TIMEOUT = Duration.ofMillis(200);
 
+    /** A voter that is more entries behind would delay all commits until the transfer times out. */
+    private static final long SUCCESSOR_BEHIND_MAX = 1_000;
+
     private final Node node;
     private final Members members;
     private final GroupConfiguration group;
     private final Leadership leadership;
     private final OffsetCommitBatcher batcher;
+    private final Predicate<PeerId> isSick;
     private final Duration electionTimeout;
 
     /** Decides whether the transfer goes ahead. Evaluated after the batcher has paused. */
@@ -46,12 +57,14 @@ final class LeadershipTransfer {
             GroupConfiguration group,
             Leadership leadership,
             OffsetCommitBatcher batcher,
+            Predicate<PeerId> isSick,
             Duration electionTimeout) {
         this.node = node;
         this.members = members;
         this.group = group;
         this.leadership = leadership;
         this.batcher = batcher;
+        this.isSick = isSick;
         this.electionTimeout = electionTimeout;
     }
 
@@ -106,11 +119,26 @@ final class LeadershipTransfer {
                 drained -> drained && group.committedIndex() >= node.getLastLogIndex() && stalled.getAsBoolean());
     }
 
-    /** Returns the other responsive voters, in random order. */
+    /** Transfers leadership to a voter that is free of this node's sickness. Does nothing if there is none. */
+    Optional<PeerId> handOverFor(Sickness sickness, Function<PeerId, Optional<PeerStateReply>> askPeer)
+            throws InterruptedException {
+        long appliedMin = group.committedIndex() - SUCCESSOR_BEHIND_MAX;
+        Map<PeerId, PeerStateReply> others = new HashMap<>();
+        for (PeerId voter : otherVoters()) {
+            askPeer.apply(voter)
+                    .filter(state -> state.appliedIndex() >= appliedMin)
+                    .ifPresent(state -> others.put(voter, state));
+        }
+        return handOverToAny(sickness.successors(others, members.inForce().size()), drained -> true);
+    }
+
+    /** Returns the other responsive voters, in random order, but those last that would have to hand over again. */
     private List<PeerId> otherVoters() {
         List<PeerId> others = new ArrayList<>(group.respondingVoters());
         others.remove(members.self());
         Collections.shuffle(others);
+        List<PeerId> sick = others.stream().filter(isSick).toList();
+        others.sort(Comparator.comparing(sick::contains));
         return others;
     }
 

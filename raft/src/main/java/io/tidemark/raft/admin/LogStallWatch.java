@@ -1,5 +1,6 @@
 package io.tidemark.raft.admin;
 
+import io.tidemark.core.report.NodeWarnings;
 import io.tidemark.raft.start.Troubles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,7 +70,7 @@ public final class LogStallWatch implements AutoCloseable {
             troubles.withdraw(TROUBLE);
             return;
         }
-        troubles.report(TROUBLE, "a write to the log is stalled: check the disk of directory=" + directory);
+        troubles.report(TROUBLE, NodeWarnings.logStalled(directory.toString()));
         handOver.accept(() -> writeInFlight.getAsLong() == write);
     }
 

@@ -13,6 +13,7 @@ import io.tidemark.raft.AdminRequest.UpdateMember;
 import io.tidemark.raft.AdminRequest.UpgradeCluster;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.raft.admin.SickLeaderWatch.Sickness;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.cluster.Members;
 import io.tidemark.raft.rpc.PeerStateReply;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,22 +46,29 @@ public final class NodeAdministration implements AutoCloseable {
     private final MembershipChanges membership;
     private final LeadershipTransfer transfer;
     private final ClusterUpgrade upgrade;
-    private final AtomicBoolean stallTransferPending = new AtomicBoolean();
+    private final Function<PeerId, Optional<PeerStateReply>> askPeer;
+    private final AtomicBoolean transferPending = new AtomicBoolean();
 
     private final ExecutorService executor = Threads.pool("tidemark-administration", 1);
 
     private NodeAdministration(
-            Leadership leadership, MembershipChanges membership, LeadershipTransfer transfer, ClusterUpgrade upgrade) {
+            Leadership leadership,
+            MembershipChanges membership,
+            LeadershipTransfer transfer,
+            ClusterUpgrade upgrade,
+            Function<PeerId, Optional<PeerStateReply>> askPeer) {
         this.leadership = leadership;
         this.membership = membership;
         this.transfer = transfer;
         this.upgrade = upgrade;
+        this.askPeer = askPeer;
     }
 
     /**
      * Creates the administration and its parts.
      *
      * @param askPeer requests a node's state, blocking for a bounded time; empty if the node does not respond
+     * @param isSick whether a node has last reported that it could not store writes as the leader
      * @param electionTimeout the election timeout including its jitter
      */
     public static NodeAdministration of(
@@ -68,11 +77,12 @@ public final class NodeAdministration implements AutoCloseable {
             Leadership leadership,
             OffsetCommitBatcher batcher,
             Function<PeerId, Optional<PeerStateReply>> askPeer,
+            Predicate<PeerId> isSick,
             FormatCompatibility formats,
             Duration electionTimeout) {
         GroupConfiguration group = new NodeConfiguration(node);
         LeadershipTransfer transfer =
-                new LeadershipTransfer(node, members, group, leadership, batcher, electionTimeout);
+                new LeadershipTransfer(node, members, group, leadership, batcher, isSick, electionTimeout);
         LearnerPromotion promotion = new LearnerPromotion(members, group, transfer::handOver);
         MembershipChanges membership = new MembershipChanges(
                 members,
@@ -87,7 +97,7 @@ public final class NodeAdministration implements AutoCloseable {
                 askPeer,
                 formats.currentLevel(),
                 (change, listener) -> batcher.submit(PendingChange.of(change, listener, batcher.deadlineFromNow())));
-        return new NodeAdministration(leadership, membership, transfer, upgrade);
+        return new NodeAdministration(leadership, membership, transfer, upgrade, askPeer);
     }
 
     public void submit(AdminRequest request, AdminListener listener) {
@@ -165,22 +175,41 @@ public final class NodeAdministration implements AutoCloseable {
 
     /** Schedules {@link LeadershipTransfer#handOverForStall} if this node leads and none is pending. Never blocks. */
     public void handOverForStall(BooleanSupplier stalled) {
-        if (!leadership.view().isLeader() || !stallTransferPending.compareAndSet(false, true)) {
-            return;
+        schedule(() -> transfer.handOverForStall(stalled), "a write to this node's log did not return");
+    }
+
+    /**
+     * Schedules {@link LeadershipTransfer#handOverFor} if this node leads and no transfer is pending, and returns whether it
+     * did. Never blocks.
+     */
+    public boolean handOverFor(Sickness sickness) {
+        return schedule(() -> transfer.handOverFor(sickness, askPeer), sickness.describe());
+    }
+
+    /** A transfer that this node decides on. It returns the new leader, if there is one. */
+    @FunctionalInterface
+    private interface OwnTransfer {
+        Optional<PeerId> run() throws InterruptedException;
+    }
+
+    private boolean schedule(OwnTransfer own, String why) {
+        if (!leadership.view().isLeader() || !transferPending.compareAndSet(false, true)) {
+            return false;
         }
         executor.execute(() -> {
             try {
-                if (transfer.handOverForStall(stalled).isPresent()) {
-                    LOG.warn("transferred leadership because a write to this node's log did not return");
+                if (own.run().isPresent()) {
+                    LOG.warn("transferred leadership because {}", why);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException e) {
                 LOG.warn("leadership transfer failed", e);
             } finally {
-                stallTransferPending.set(false);
+                transferPending.set(false);
             }
         });
+        return true;
     }
 
     private boolean await(Callable<Boolean> handOver) {

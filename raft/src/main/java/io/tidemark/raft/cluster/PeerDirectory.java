@@ -3,6 +3,7 @@ package io.tidemark.raft.cluster;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.report.NodeWarnings;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.rpc.PeerStateRequest;
@@ -121,6 +122,13 @@ public final class PeerDirectory {
     public boolean hasChannels(Endpoint member) {
         Heard last = heard.get(new PeerId(member, 0));
         return last != null && last.state().formatLevelMax() >= FormatLevel.HISTORY;
+    }
+
+    /** Returns whether a member has last reported that its log is full or stalled. */
+    public boolean isSick(PeerId member) {
+        Heard last = heard.get(member);
+        return last != null
+                && !NodeWarnings.isLogWritable(last.state().troubles().lines().toList());
     }
 
     /** Returns the last reported state of the other current members. */

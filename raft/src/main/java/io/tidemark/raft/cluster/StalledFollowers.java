@@ -1,5 +1,6 @@
 package io.tidemark.raft.cluster;
 
+import io.tidemark.core.report.NodeWarnings;
 import io.tidemark.raft.start.Troubles;
 import java.util.HashMap;
 import java.util.List;
@@ -72,8 +73,7 @@ public final class StalledFollowers implements AutoCloseable {
             troubles.withdraw(SUBJECT);
             return;
         }
-        String line = "followers " + stalled + " are behind and have made no progress for over " + CHECKS_MAX
-                + " s: check that they are running and reachable, and read their logs";
+        String line = NodeWarnings.stalledFollowers(stalled, CHECKS_MAX);
         LOG.warn("{}", line);
         troubles.report(SUBJECT, line);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.raft.forward;
 
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.ConnectionFailureException;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.FailureKind;
@@ -10,6 +11,7 @@ import io.tidemark.raft.rpc.ForwardRequest;
 import io.tidemark.raft.write.ProposalRoute;
 import io.tidemark.raft.write.ProposedBatch;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ public final class CommitForwarder implements ProposalRoute {
     private final String nodeId;
     private final Link link;
     private final Supplier<Leadership.View> leadership;
+    private final Function<PeerId, String> names;
 
     /** The epoch of the current stream. Written by the batcher's thread. */
     private volatile long epoch;
@@ -56,11 +59,17 @@ public final class CommitForwarder implements ProposalRoute {
      * {@code firstEpoch} is too low, the forwarder learns from the leader's response which epoch it has to exceed.
      */
     public CommitForwarder(
-            String groupId, String nodeId, Link link, Supplier<Leadership.View> leadership, long firstEpoch) {
+            String groupId,
+            String nodeId,
+            Link link,
+            Supplier<Leadership.View> leadership,
+            Function<PeerId, String> names,
+            long firstEpoch) {
         this.groupId = groupId;
         this.nodeId = nodeId;
         this.link = link;
         this.leadership = leadership;
+        this.names = names;
         this.epoch = firstEpoch;
     }
 
@@ -81,10 +90,11 @@ public final class CommitForwarder implements ProposalRoute {
                 new ForwardRequest(groupId, nodeId, epoch, nextSequence++, batch.term(), batch.encoded());
         long stream = epoch;
         CompletableFuture<ForwardReply> unused = link.send(view.leaderPeer().getEndpoint(), request)
-                .whenComplete((reply, error) -> onResponse(batch, stream, reply, error));
+                .whenComplete((reply, error) -> onResponse(batch, view.leaderPeer(), stream, reply, error));
     }
 
-    private void onResponse(ProposedBatch batch, long stream, @Nullable ForwardReply reply, @Nullable Throwable error) {
+    private void onResponse(
+            ProposedBatch batch, PeerId leader, long stream, @Nullable ForwardReply reply, @Nullable Throwable error) {
         if (reply != null && reply.isApplied()) {
             batch.applied(reply.number(), reply.changed());
             return;
@@ -96,19 +106,31 @@ public final class CommitForwarder implements ProposalRoute {
         if (error instanceof ConnectionFailureException) {
             batch.returned();
         } else if (reply == null) {
-            batch.lost("no response from the leader: " + error);
+            batch.lost("no response from the leader " + names.apply(leader) + ": " + error);
         } else if (reply.isReturned()) {
             batch.returned();
         } else if (reply.isStaleEpoch()) {
             epochSeen = Math.max(epochSeen, reply.number());
             batch.returned();
         } else {
-            StoreFailure failure = new StoreFailure(FailureKind.valueOf(reply.failureKind()), reply.remark());
+            StoreFailure failure = failure(leader, reply);
             if (reply.isRejectedInPart()) {
                 batch.rejectedForSome(failure);
             } else {
                 batch.failed(failure);
             }
         }
+    }
+
+    /** Names the leader if the cause lies with that node. The client knows only this node, and would look for it here. */
+    private StoreFailure failure(PeerId leader, ForwardReply reply) {
+        FailureKind kind = FailureKind.valueOf(reply.failureKind());
+        return new StoreFailure(
+                kind,
+                switch (kind) {
+                    case BUSY, UNAVAILABLE, OUTCOME_UNKNOWN, NO_SPACE ->
+                        "on the leader " + names.apply(leader) + ", " + reply.remark();
+                    case TOO_LARGE, HELD, FENCED, CONDITION_FAILED, REFUSED -> reply.remark();
+                });
     }
 }

@@ -33,6 +33,11 @@ public final class PeerStateReply {
     /** Releases before 0.6.0 do not send this field. */
     private long clockMillis;
 
+    /** Releases up to 0.7.0 do not send this field and the next. */
+    private long commitPositionsMax;
+
+    private long tableBytesMax;
+
     /** For {@link MessageSerializer}. */
     PeerStateReply() {}
 
@@ -96,6 +101,23 @@ public final class PeerStateReply {
     /** Returns the time by the node's own clock, in milliseconds since the epoch, or 0. */
     public long clockMillis() {
         return clockMillis;
+    }
+
+    /** Sets {@link #commitPositionsMax} and {@link #tableBytesMax}, and returns this response. */
+    public PeerStateReply withTableLimits(long positions, long bytes) {
+        commitPositionsMax = positions;
+        tableBytesMax = bytes;
+        return this;
+    }
+
+    /** Returns the number of positions up to which the node lets commits fill the table, or 0 if that is unknown. */
+    public long commitPositionsMax() {
+        return commitPositionsMax;
+    }
+
+    /** Returns the heap that the node's table may use, or 0 if that is unknown. */
+    public long tableBytesMax() {
+        return tableBytesMax;
     }
 
     public String groupId() {

@@ -13,12 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors the log's size and the free space on its disk. A dedicated thread polls every second and caches the values,
+ * Monitors the log's size and the free space on its disk. A dedicated thread polls and caches the values,
  * so that every commit can check them.
  */
 public final class DiskSpace implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
+
+    /** Short, because a leader rejects writes from the check that finds its disk full until it has handed over. */
+    private static final long POLL_MILLIS = 250;
+
+    /** The free space at which the alert TidemarkLogDiskFull fires. */
+    private static final long WARNING_BYTES = 1L << 30;
 
     private final Probe probe;
     private final Path directory;
@@ -26,6 +32,7 @@ public final class DiskSpace implements AutoCloseable {
     private final ScheduledExecutorService thread;
 
     private volatile boolean low;
+    private volatile boolean filling;
     private volatile long freeBytes;
     private volatile long logBytes;
 
@@ -41,10 +48,17 @@ public final class DiskSpace implements AutoCloseable {
         this.thread = Threads.scheduler("disk-space");
     }
 
-    /** Checks the disk now, and then every second. */
+    /** Checks the disk now, and then periodically. */
     public void start() {
         check();
-        Future<?> unused = thread.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
+        measureLog();
+        Future<?> unused = thread.scheduleWithFixedDelay(this::check, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        unused = thread.scheduleWithFixedDelay(this::measureLog, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** Whether so little was free at the last check that the operator should be warned. */
+    public boolean logDiskFilling() {
+        return filling;
     }
 
     /** Whether less than the reserve was free at the last check. */
@@ -62,21 +76,30 @@ public final class DiskSpace implements AutoCloseable {
         return logBytes;
     }
 
-    void check() {
+    private void measureLog() {
         logBytes = usedBytes(directory);
+    }
+
+    void check() {
         try {
             long free = probe.freeBytes(directory);
             boolean nowLow = free < reserveBytes;
             if (nowLow != low) {
                 LOG.warn(
                         "the log's disk {}: free={} reserve={} directory={}",
-                        nowLow ? "is nearly full, commits are rejected" : "has enough free space again",
+                        nowLow
+                                ? "is nearly full, so this node rejects writes while it leads"
+                                : "has enough free space again",
                         free,
                         reserveBytes,
                         directory);
             }
-            low = nowLow;
             freeBytes = free;
+            // A small disk must not warn while it is mostly empty. With a large reserve, the warning must still come
+            // first.
+            filling = free / 2 < reserveBytes
+                    || (free < WARNING_BYTES && free < directory.toFile().getTotalSpace() / 4);
+            low = nowLow;
         } catch (IOException e) {
             LOG.warn("cannot determine the free space of directory={}", directory, e);
         }

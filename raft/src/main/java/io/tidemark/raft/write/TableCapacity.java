@@ -4,6 +4,9 @@ import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.StoreFailure;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the table by number of positions and by heap use. Every node applies the same entries, so a table that
@@ -28,10 +31,28 @@ public final class TableCapacity {
     private final long heapBytesMax;
     private final String atPositionsMax;
 
-    /** Creates the limits; {@code heapBytesMax} is the heap that the table may use. */
+    /** The positions that commits must leave for resets and clones. The node that receives a commit enforces that. */
+    private final long positionsReserved;
+
+    /** The limit at which a write was rejected since the last {@link #takeLimitReached}. */
+    private final AtomicReference<@Nullable Limit> rejectedAt = new AtomicReference<>();
+
+    /** One of the two limits. */
+    public enum Limit {
+        POSITIONS,
+        HEAP
+    }
+
+    /** Creates limits without reserved positions. */
     public TableCapacity(OffsetTable table, long positionsMax, long heapBytesMax) {
+        this(table, positionsMax, 0, heapBytesMax);
+    }
+
+    /** Creates the limits; {@code heapBytesMax} is the heap that the table may use. */
+    public TableCapacity(OffsetTable table, long positionsMax, long positionsReserved, long heapBytesMax) {
         this.table = table;
         this.positionsMax = positionsMax;
+        this.positionsReserved = positionsReserved;
         this.heapBytesMax = heapBytesMax;
         this.atPositionsMax =
                 "the table is at positionsMax=" + positionsMax + "; delete unused groups or raise positionsMax";
@@ -97,18 +118,53 @@ public final class TableCapacity {
         return Math.max((double) table.positions() / positionsMax, (double) table.heapBytes() / commitBytesMax());
     }
 
-    /** Returns the rejection of a new position that exceeds the position limit or the heap limit. */
-    StoreFailure exhausted() {
-        return isOutOfMemory()
-                ? outOfMemory()
-                : new StoreFailure(
-                        FailureKind.NO_SPACE,
-                        "the table is at positionsMax=" + positionsMax
-                                + ", nothing was proposed; delete unused groups or raise positionsMax");
+    /** Returns the number of positions up to which this node lets commits fill the table. */
+    public long commitPositionsMax() {
+        return positionsMax - positionsReserved;
     }
 
-    /** Returns the rejection of a write that exceeds the heap limit. */
+    /** Returns the heap that the table may use on this node, in bytes. */
+    public long tableBytesMax() {
+        return heapBytesMax;
+    }
+
+    /** Returns the limit that the table is at, or else the one that a write has exceeded since the last call. */
+    public Optional<Limit> takeLimitReached() {
+        Limit rejected = rejectedAt.getAndSet(null);
+        if (isOutOfMemory()) {
+            return Optional.of(Limit.HEAP);
+        }
+        return Optional.ofNullable(table.positions() >= commitPositionsMax() ? Limit.POSITIONS : rejected);
+    }
+
+    /** Whether another node's limits exceed the one that was reached here, and leave room for new positions. */
+    public boolean isRelievedBy(Limit reached, long otherPositionsMax, long otherBytesMax) {
+        boolean higher =
+                reached == Limit.HEAP ? otherBytesMax > heapBytesMax : otherPositionsMax > commitPositionsMax();
+        return higher && new TableCapacity(table, otherPositionsMax, otherBytesMax).forCommits() > 0;
+    }
+
+    /** Returns the node's warning while the table is at a limit. */
+    public Optional<String> warning() {
+        FreeCapacity free = free();
+        return free.positions() == 0 ? Optional.of(free.reason()) : Optional.empty();
+    }
+
+    /** Records and returns the rejection of a new position that exceeds the position limit or the heap limit. */
+    StoreFailure exhausted() {
+        if (isOutOfMemory()) {
+            return outOfMemory();
+        }
+        rejectedAt.set(Limit.POSITIONS);
+        return new StoreFailure(
+                FailureKind.NO_SPACE,
+                "the table is at positionsMax=" + positionsMax
+                        + ", nothing was proposed; delete unused groups or raise positionsMax");
+    }
+
+    /** Records and returns the rejection of a write that exceeds the heap limit. */
     StoreFailure outOfMemory() {
+        rejectedAt.set(Limit.HEAP);
         return new StoreFailure(
                 FailureKind.NO_SPACE,
                 "the table takes heapBytes=" + table.heapBytes() + " of at most " + heapBytesMax

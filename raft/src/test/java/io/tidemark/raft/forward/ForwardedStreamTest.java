@@ -90,7 +90,12 @@ class ForwardedStreamTest {
         });
         ForwardedCommitReceiver receiver = new ForwardedCommitReceiver("group", leaderSide::view, leader);
         CommitForwarder forwarder = new CommitForwarder(
-                "group", "n2", (to, request) -> send(to, request, receiver, onTheWire), followerSide::view, 0);
+                "group",
+                "n2",
+                (to, request) -> send(to, request, receiver, onTheWire),
+                followerSide::view,
+                peer -> "n1",
+                0);
         OffsetCommitBatcher follower = batcher(
                 followerSide,
                 batch -> {

@@ -261,6 +261,7 @@ class ChangeBatchingTest extends BatcherFixture {
                 "n2",
                 (leader, request) -> CompletableFuture.completedFuture(ForwardReply.rejectedInPart("HELD", "held")),
                 () -> leadership.view(),
+                leader -> "n1",
                 1);
         leadership.follow(OTHER, 3);
         RecordingCommit alone = new RecordingCommit("alone", position("a", 0, 1));

@@ -57,6 +57,7 @@ class ConditionalCommitBatchingTest extends BatcherFixture {
                             ForwardReply.rejected(UNMET.kind().name(), UNMET.remark()));
                 },
                 leadership::view,
+                leader -> "n1",
                 1);
         leadership.follow(OTHER, 3);
 

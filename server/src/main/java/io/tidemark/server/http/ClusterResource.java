@@ -1,5 +1,6 @@
 package io.tidemark.server.http;
 
+import io.tidemark.core.report.NodeWarnings;
 import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;
@@ -44,6 +45,7 @@ final class ClusterResource implements HttpResource {
      * @param role "" if the member has not reported one
      * @param reachable whether the member has responded to this node in the last few seconds
      * @param behind the number of entries by which its applied index trails the most advanced member's
+     * @param log the state of its log, by its own and the leader's warnings
      */
     private record Member(
             String name,
@@ -55,7 +57,14 @@ final class ClusterResource implements HttpResource {
             long behind,
             String clientAddress,
             String raftAddress,
-            List<String> trouble) {}
+            List<String> trouble,
+            LogState log) {}
+
+    private enum LogState {
+        OK,
+        FULL,
+        STALLED
+    }
 
     @Override
     public void get(HttpRequest request, HttpReply reply) throws IOException {
@@ -83,6 +92,8 @@ final class ClusterResource implements HttpResource {
         long ahead = Math.max(
                 0,
                 others.values().stream().mapToLong(peer -> -peer.behind()).max().orElse(0));
+        StoreFigures.Peer leader = others.get(status.leaderId());
+        List<String> stalled = NodeWarnings.stalledFollowersIn(leader == null ? status.troubles() : leader.troubles());
         List<Member> members = new ArrayList<>();
         for (StoreStatus.Member member : status.members()) {
             StoreFigures.Peer peer = others.get(member.nodeId());
@@ -94,7 +105,8 @@ final class ClusterResource implements HttpResource {
                         status.term(),
                         figures.appliedIndex(),
                         ahead,
-                        status.troubles()));
+                        status.troubles(),
+                        stalled));
             } else if (peer != null) {
                 members.add(member(
                         member,
@@ -103,9 +115,10 @@ final class ClusterResource implements HttpResource {
                         peer.term(),
                         peer.appliedIndex(),
                         ahead + peer.behind(),
-                        peer.troubles()));
+                        peer.troubles(),
+                        stalled));
             } else {
-                members.add(member(member, "", false, 0, 0, 0, List.of()));
+                members.add(member(member, "", false, 0, 0, 0, List.of(), stalled));
             }
         }
         return members;
@@ -118,7 +131,14 @@ final class ClusterResource implements HttpResource {
             long term,
             long applied,
             long behind,
-            List<String> trouble) {
+            List<String> trouble,
+            List<String> stalledFollowers) {
+        LogState log = LogState.OK;
+        if (NodeWarnings.isLogDiskFull(trouble)) {
+            log = LogState.FULL;
+        } else if (NodeWarnings.isLogStalled(trouble) || stalledFollowers.contains(member.nodeId())) {
+            log = LogState.STALLED;
+        }
         return new Member(
                 member.nodeId(),
                 role,
@@ -129,6 +149,7 @@ final class ClusterResource implements HttpResource {
                 behind,
                 member.clientAddress(),
                 member.raftAddress(),
-                trouble);
+                trouble,
+                log);
     }
 }

@@ -186,6 +186,7 @@ final class SettingsLoader {
                 value(keys.queuedCommitsMax),
                 value(keys.queuedBytesMax),
                 value(keys.positionsMax),
+                value(keys.positionsReserved),
                 value(keys.logFreeBytesMin),
                 value(keys.snapshotReserveBytes),
                 value(keys.logBytesMax),

@@ -85,6 +85,10 @@ function judgeCluster(cluster, health) {
     if (cluster.leader === "") {
         return {level: "warning", headline: "A leader is being elected", summary: responding(cluster), findings};
     }
+    const blocked = whyNoWrites(cluster);
+    if (blocked !== "") {
+        return {level: "failure", headline: "Nothing can be committed", summary: blocked, findings};
+    }
     return findings.length === 0
         ? {level: "well", headline: "The cluster is healthy", summary: standing(cluster), findings}
         : {level: "warning", headline: "The cluster works, but needs attention", summary: standing(cluster), findings};
@@ -167,10 +171,32 @@ function responding(cluster) {
     return `${reachable} of ${cluster.members.length} members are responding.`;
 }
 
+/** Returns why no write can succeed although there is a leader, or "". */
+function whyNoWrites(cluster) {
+    if (cluster.members.some(({name, log}) => name === cluster.leader && log === "FULL")) {
+        return `The log's disk is full on the leader ${cluster.leader}. Free some space there.`;
+    }
+    const stalled = voters(cluster).filter(({log}) => log === "STALLED").map(({name}) => name);
+    return voters(cluster).length - stalled.length < majority(cluster)
+        ? `A majority of the voters must store each write, but none is stored on ${stalled.join(", ")}.`
+        : "";
+}
+
+/** Whether the cluster can count on a voter to store writes, and to lead. */
+function isDependable({reachable, role, log, behind}) {
+    return reachable && (role === "LEADER" || role === "FOLLOWER") && log === "OK" && behind <= ENTRIES_BEHIND_MAX;
+}
+
 function standing(cluster) {
-    const spare = voters(cluster).filter((member) => member.reachable).length - majority(cluster);
-    const tolerance = spare > 0
-        ? `The cluster tolerates the loss of ${spare} ${spare === 1 ? "voter" : "voters"}.`
+    return `${cluster.leader} is the leader. ${responding(cluster)} ${tolerance(cluster)}`;
+}
+
+function tolerance(cluster) {
+    const spare = voters(cluster).filter(isDependable).length - majority(cluster);
+    if (spare > 0) {
+        return `The cluster tolerates the loss of ${spare} ${spare === 1 ? "voter" : "voters"}.`;
+    }
+    return voters(cluster).filter(({reachable}) => reachable).length > majority(cluster)
+        ? "Not all voters are healthy, so the loss of one may stop all commits."
         : `If ${voters(cluster).length === 1 ? "the only" : "one more"} voter is lost, nothing can be committed.`;
-    return `${cluster.leader} is the leader. ${responding(cluster)} ${tolerance}`;
 }
