@@ -7,6 +7,7 @@ import io.tidemark.core.protocol.NodeStatusBody;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One round of asking the servers for the leader. Requests are staggered, so a dead or slow server does not delay the
- * search: the next server is queried when the previous one has failed or its head start is over. Accessed only by the
- * network thread.
+ * search: the next server is queried when the previous one has failed or its head start is over. Servers that
+ * have failed before come last, because a head start is longer than an election after a crash. Accessed only by the network
+ * thread.
  */
 final class LeaderSearch {
 
@@ -56,7 +58,9 @@ final class LeaderSearch {
      *     starts are over: a responding server that knows no leader, or else null, which such a server may still follow
      */
     LeaderSearch(Collection<ServerLink> candidates, EventLoop loop, Consumer<@Nullable Found> listener) {
-        this.candidates = new ArrayDeque<>(candidates);
+        this.candidates = new ArrayDeque<>(candidates.stream()
+                .sorted(Comparator.comparing(ServerLink::isSuspect))
+                .toList());
         this.loop = loop;
         this.listener = listener;
     }
@@ -73,7 +77,9 @@ final class LeaderSearch {
         }
         link.inSearch(true);
         headStarts++;
-        ScheduledFuture<?> headStart = loop.schedule(this::headStartEnds, HEAD_START.toNanos(), TimeUnit.NANOSECONDS);
+        // A node without a leader is a good fallback: it keeps requests until the election has ended.
+        long headStartNanos = leaderless != null && link.isSuspect() ? 0 : HEAD_START.toNanos();
+        ScheduledFuture<?> headStart = loop.schedule(this::headStartEnds, headStartNanos, TimeUnit.NANOSECONDS);
         CompletableFuture<Found> unused = ask(link, channel -> askForRoute(channel, link.statusWaitNanos()))
                 .whenComplete(FaultLog.logging((found, failure) -> {
                     if (headStart.cancel(false)) {

@@ -111,6 +111,11 @@ final class ServerLink {
         return !inSearch && backoffNanos() <= 0;
     }
 
+    /** Returns whether the connection has closed, or the last status request has failed. The server may be gone. */
+    boolean isSuspect() {
+        return failure != null || (channel != null && !channel.isOpen());
+    }
+
     /** Records the outcome of a status request; null for a success. */
     void statusRequestEnded(@Nullable Throwable outcome) {
         failure = outcome instanceof CompletionException ? outcome.getCause() : outcome;

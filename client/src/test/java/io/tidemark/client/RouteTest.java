@@ -2,6 +2,7 @@ package io.tidemark.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -42,6 +43,43 @@ class RouteTest {
         assertThat(currentAfter(connection, result)).isSameAs(connection);
         UnavailableException silence = new UnavailableException("no answer", new TimeoutException());
         assertThat(currentAfter(connection, silence)).isNull();
+    }
+
+    /** A search that began at a vanished node would wait for the whole head start. */
+    @Test
+    void aSearchBeginsAtANodeThatHasNotFailed() throws Exception {
+        try (ScriptedMember n2 = new ScriptedMember("n2")) {
+            ServerLink lost = vanishedLink();
+            ServerLink other = link(n2);
+
+            boolean asked = thread.loop()
+                    .submit(() -> {
+                        new LeaderSearch(List.of(lost, other), thread.loop(), found -> {}).next();
+                        return !other.isCandidate();
+                    })
+                    .get();
+
+            assertThat(asked).isTrue();
+        }
+    }
+
+    private ServerLink link(ScriptedMember member) {
+        return new ServerLink(
+                member.address(),
+                "",
+                Connector.plain(thread.loop(), names, LONG, null, null),
+                new SplittableRandom(17));
+    }
+
+    /** Returns a link to n1 whose connection has closed, and whose address is silent. */
+    private ServerLink vanishedLink() throws Exception {
+        ServerLink link = link(n1);
+        RemotingChannel connection = CompletableFuture.completedFuture(link)
+                .thenComposeAsync(ServerLink::open, thread.loop())
+                .get();
+        n1.vanishes();
+        await().until(() -> !connection.isOpen());
+        return link;
     }
 
     @Test
