@@ -25,6 +25,8 @@ import io.tidemark.raft.cluster.OtherMembers;
 import io.tidemark.raft.cluster.PeerConnections;
 import io.tidemark.raft.cluster.PeerDirectory;
 import io.tidemark.raft.cluster.StalledFollowers;
+import io.tidemark.raft.election.EarlyElection;
+import io.tidemark.raft.election.JraftGroup;
 import io.tidemark.raft.forward.CommitForwarder;
 import io.tidemark.raft.forward.ForwardedCommitReceiver;
 import io.tidemark.raft.history.store.MisdatedTimes;
@@ -260,7 +262,13 @@ final class StoreAssembly {
         rpc.watchSite(groupId, () -> BrokerPace.isLargeSite(table));
         ElectionTimerWatch electionTimer = new ElectionTimerWatch(members, leadership);
         leadership.watch(this::leadershipChanged);
-        servePeers(electionTimer);
+        EarlyElection earlyElection = new EarlyElection(
+                members.self(),
+                new JraftGroup(localMember.node(), members, peers),
+                Duration.ofMillis(settings.electionTimeoutMillis() / 2),
+                executor("tidemark-early-election"));
+        rpc.leaderConnection().watch(groupId, earlyElection);
+        servePeers(electionTimer, earlyElection);
         members.follow(snapshots.serviceFactory().configurations()::latest);
 
         snapshots.serviceFactory().reuse(storage.log());
@@ -313,7 +321,7 @@ final class StoreAssembly {
         faults.pass();
     }
 
-    private void servePeers(ElectionTimerWatch electionTimer) {
+    private void servePeers(ElectionTimerWatch electionTimer, EarlyElection earlyElection) {
         ForwardedCommitReceiver receiver = new ForwardedCommitReceiver(groupId, leadership::view, batcher);
         rpc.serve(ForwardRequest.class, ForwardReply.class, executor("tidemark-forwarded-commits"), receiver::receive);
         // Not the thread that waits for other members' state: two nodes would wait for each other.
@@ -321,10 +329,11 @@ final class StoreAssembly {
                 PeerStateRequest.class,
                 PeerStateReply.class,
                 executor("tidemark-peer-state"),
-                (request, reply) -> reply.accept(state.peerState(
+                (request, reply) -> reply.accept(earlyElection
+                        .report(state.peerState(
                                 groupId,
                                 electionTimer.lacksTimer(),
-                                table.summary().formatLevel())
+                                table.summary().formatLevel()))
                         .withClock(System.currentTimeMillis())
                         .withTableLimits(tableCapacity.commitPositionsMax(), tableCapacity.tableBytesMax())
                         .withLastAddress(

@@ -64,7 +64,9 @@ public final class FaultCatalog {
                 new ChangedAddress(),
                 new FlippedBits(),
                 new VanishedLeader(),
-                new VanishedFollower());
+                new VanishedFollower(),
+                new ResetConnections(ResetConnections.Followers.ONE),
+                new ResetConnections(ResetConnections.Followers.BOTH));
     }
 
     /** Returns the fault with this id, such as F2, including those that run only by name. */

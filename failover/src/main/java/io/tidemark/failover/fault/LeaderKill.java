@@ -35,10 +35,13 @@ final class LeaderKill implements Fault {
         ClusterNode leader = round.cluster().awaitLeader();
         List<ClusterNode> survivors = round.cluster().others(leader);
         Witness last = Witness.commit(round, round.anyOf(round.cluster().nodes()));
-        round.faultBegins();
-        leader.kill();
-        last.requireReadThrough(round, survivors);
-        round.prove("%s died, and %s became leader".formatted(leader, round.goOnWithout(leader)));
+        try (ShippedClient client = ShippedClient.begin(round)) {
+            round.faultBegins();
+            leader.kill();
+            last.requireReadThrough(round, survivors);
+            round.prove("%s died, and %s became leader".formatted(leader, round.goOnWithout(leader)));
+            client.reportGap();
+        }
         Witness missed = Witness.commit(round, round.anyOf(survivors));
         leader.start();
         round.cluster().awaitFollows(leader);

@@ -21,7 +21,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class ShippedClient implements AutoCloseable {
 
-    private static final PositionKey KEY = PositionKey.of("", "shipped", "client", 0);
     private static final Duration PAUSE = Duration.ofMillis(5);
 
     /** By then it has found the leader. */
@@ -33,6 +32,9 @@ final class ShippedClient implements AutoCloseable {
     private final AtomicLong acknowledged = new AtomicLong();
     private final List<TidemarkException> errors = new CopyOnWriteArrayList<>();
     private volatile boolean ended;
+
+    /** The longest time between two acknowledged commits. */
+    private final AtomicLong gapNanos = new AtomicLong();
 
     private ShippedClient(Round round) {
         this.round = round;
@@ -58,6 +60,13 @@ final class ShippedClient implements AutoCloseable {
         round.requireStableLeadership(errors.isEmpty(), "errors of the shipped client, expected none: " + errors);
     }
 
+    /** Requires that it is still served, and adds its longest gap to the round's result. */
+    void reportGap() {
+        awaitAcknowledged(1);
+        round.prove("the Java client's gap was %d ms"
+                .formatted(Duration.ofNanos(gapNanos.get()).toMillis()));
+    }
+
     @Override
     public void close() {
         ended = true;
@@ -72,9 +81,17 @@ final class ShippedClient implements AutoCloseable {
     }
 
     private void commitOn() {
+        long lastNanos = 0;
         for (long offset = 0; !ended; offset++) {
             try {
-                client.commit(new Position(KEY, offset));
+                // After an unknown outcome, the client holds a position's next offset back for its settle time.
+                PositionKey key = PositionKey.of("", "shipped", "client", errors.size() % 1_000);
+                client.commit(new Position(key, offset));
+                long now = System.nanoTime();
+                if (acknowledged.get() >= COMMITS_BEFORE) {
+                    gapNanos.accumulateAndGet(now - lastNanos, Math::max);
+                }
+                lastNanos = now;
                 acknowledged.incrementAndGet();
             } catch (TidemarkException e) {
                 errors.add(e);

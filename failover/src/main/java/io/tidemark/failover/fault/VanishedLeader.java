@@ -46,7 +46,8 @@ final class VanishedLeader implements Fault {
         Witness last = Witness.commit(round, round.anyOf(round.cluster().nodes()));
         Witness missed;
         // The other clients move to any node after an error, so all of them could be waiting for the silent one.
-        try (LoyalClients loyal = round.load().loyalTo(round.anyOf(survivors), 1)) {
+        try (LoyalClients loyal = round.load().loyalTo(round.anyOf(survivors), 1);
+                ShippedClient client = ShippedClient.begin(round)) {
             round.faultBegins();
             try (Cut cut = round.network().vanish(leader)) {
                 long vanishedNanos = System.nanoTime();
@@ -56,6 +57,7 @@ final class VanishedLeader implements Fault {
                 ClusterNode next = round.goOnWithout(leader);
                 round.require(cut.dropped() > 0, "no packet was dropped");
                 round.prove("%s; %s became leader".formatted(cut, next));
+                client.reportGap();
             }
             leader.start();
             round.cluster().awaitFollows(leader);

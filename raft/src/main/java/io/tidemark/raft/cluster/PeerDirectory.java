@@ -86,14 +86,27 @@ public final class PeerDirectory {
     /** Requests a connected peer's state without waiting. The response appears in {@link #others}. */
     void refresh(PeerId peer) {
         long askedMillis = monotonicMillis();
-        var unused = rpc.send(peer.getEndpoint(), new PeerStateRequest(groupId), PeerStateReply.class, TIMEOUT)
-                .whenComplete((state, failure) -> {
-                    if (state == null) {
-                        LOG.debug("no response from {} to a background state request", peer, failure);
-                    } else if (remember(peer, state)) {
-                        clock.heard(peer, state.clockMillis(), askedMillis, members.peers());
-                    }
-                });
+        var unused = send(peer).whenComplete((state, failure) -> {
+            if (state == null) {
+                LOG.debug("no response from {} to a background state request", peer, failure);
+            } else if (remember(peer, state)) {
+                clock.heard(peer, state.clockMillis(), askedMillis, members.peers());
+            }
+        });
+    }
+
+    /** Requests a peer's state, as {@link RaftRpc#send} does. Also fails if the peer is in another cluster. */
+    public CompletableFuture<PeerStateReply> askIfConnected(PeerId peer) {
+        return send(peer).thenApply(state -> {
+            if (!state.groupId().equals(groupId)) {
+                throw new IllegalStateException(peer + " belongs to group=" + state.groupId());
+            }
+            return state;
+        });
+    }
+
+    private CompletableFuture<PeerStateReply> send(PeerId peer) {
+        return rpc.send(peer.getEndpoint(), new PeerStateRequest(groupId), PeerStateReply.class, TIMEOUT);
     }
 
     private static long monotonicMillis() {

@@ -14,6 +14,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.ChannelGroupFuture;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -29,8 +30,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerServer extends RpcServer {
 
+    private static final AttributeKey<LeaderConnection.Link> LINK = AttributeKey.valueOf(PeerServer.class, "link");
+
     private final Admission admission;
     private final ElectionTimeout electionTimeout;
+    private final LeaderConnection leaderConnection = new LeaderConnection();
     private final PeerConnectionLimit connections = new PeerConnectionLimit();
 
     /** The accepted connections. Once closed, this group also closes each connection that is added later. */
@@ -64,6 +68,22 @@ final class PeerServer extends RpcServer {
                 return List.of();
             }
         });
+    }
+
+    LeaderConnection leaderConnection() {
+        return leaderConnection;
+    }
+
+    /** Returns the link of a connection that has brought a leader's request. */
+    private LeaderConnection.Link linkOf(Channel channel) {
+        LeaderConnection.Link known = channel.attr(LINK).get();
+        if (known != null) {
+            return known;
+        }
+        LeaderConnection.Link link = new LeaderConnection.Link();
+        channel.attr(LINK).set(link);
+        channel.closeFuture().addListener(done -> leaderConnection.ended(link));
+        return link;
     }
 
     /** Counts an accepted connection, and starts TLS on it. */
@@ -125,6 +145,7 @@ final class PeerServer extends RpcServer {
                 }
                 if (request instanceof AppendEntriesRequest append) {
                     electionTimeout.leaderSent(append.getGroupId(), append.getTerm(), channel::isActive);
+                    leaderConnection.received(append.getGroupId(), append.getTerm(), linkOf(channel));
                 }
                 processor.handleRequest(context, responder, request);
             } else {
@@ -143,8 +164,16 @@ final class PeerServer extends RpcServer {
         }
 
         @Override
-        public ExecutorSelector getExecutorSelector() {
-            return processor.getExecutorSelector();
+        public @Nullable ExecutorSelector getExecutorSelector() {
+            ExecutorSelector selector = processor.getExecutorSelector();
+            if (selector == null || !interest().equals(AppendEntriesRequest.class.getName())) {
+                return selector;
+            }
+            return (requestClass, header) -> {
+                Executor executor = selector.select(requestClass, header);
+                leaderConnection.dispatchedTo(executor);
+                return executor;
+            };
         }
     }
 }

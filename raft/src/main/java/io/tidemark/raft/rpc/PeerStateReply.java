@@ -33,10 +33,13 @@ public final class PeerStateReply {
     /** Releases before 0.6.0 do not send this field. */
     private long clockMillis;
 
-    /** Releases up to 0.7.0 do not send this field and the next. */
+    /** Releases up to 0.7.0 do not send this field and those after it. */
     private long commitPositionsMax;
 
     private long tableBytesMax;
+    private long lostLeaderTerm;
+    private long lastLogTerm;
+    private long lastLogIndex;
 
     /** For {@link MessageSerializer}. */
     PeerStateReply() {}
@@ -118,6 +121,29 @@ public final class PeerStateReply {
     /** Returns the heap that the node's table may use, or 0 if that is unknown. */
     public long tableBytesMax() {
         return tableBytesMax;
+    }
+
+    /** Sets {@link #lostLeaderTerm}, {@link #lastLogTerm} and {@link #lastLogIndex}, and returns this response. */
+    public PeerStateReply withLostLeader(long ofTerm, long entryTerm, long entryIndex) {
+        lostLeaderTerm = ofTerm;
+        lastLogTerm = entryTerm;
+        lastLogIndex = entryIndex;
+        return this;
+    }
+
+    /** Returns the term of the leader whose connection to the node has closed, or 0 if it is open or that is unknown. */
+    public long lostLeaderTerm() {
+        return lostLeaderTerm;
+    }
+
+    /** Returns the term of the node's last log entry when it lost the leader. */
+    public long lastLogTerm() {
+        return lastLogTerm;
+    }
+
+    /** Returns the index of that entry. */
+    public long lastLogIndex() {
+        return lastLogIndex;
     }
 
     public String groupId() {

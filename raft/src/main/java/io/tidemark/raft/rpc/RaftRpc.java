@@ -43,6 +43,7 @@ public final class RaftRpc implements AutoCloseable {
     private final @Nullable PeerTls tls;
     private final MessageSerializer messages;
     private final RpcServer server;
+    private final LeaderConnection leaderConnection;
     private final PeerClient client;
     private final ExecutorService raftRequests;
     private final ExecutorService cliRequests;
@@ -85,6 +86,7 @@ public final class RaftRpc implements AutoCloseable {
         PeerServer.Admission admission =
                 tls == null ? (connection, request) -> true : new PeerAdmission(() -> members.get())::admits;
         PeerServer bolt = new PeerServer(listenAddress.host(), listenAddress.port(), tls, admission, electionTimeout);
+        this.leaderConnection = bolt.leaderConnection();
         this.server = new JraftServer(bolt);
         RaftRpcServerFactory.addRaftRequestProcessors(server, raftRequests, cliRequests);
         this.client = newClient();
@@ -99,6 +101,10 @@ public final class RaftRpc implements AutoCloseable {
     public void watchSite(String groupId, BooleanSupplier isLarge) {
         electionTimeout.watchGroup(groupId);
         electionTimeout.watchSite(isLarge);
+    }
+
+    public LeaderConnection leaderConnection() {
+        return leaderConnection;
     }
 
     ElectionTimeout electionTimeout() {

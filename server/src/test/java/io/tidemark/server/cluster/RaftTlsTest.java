@@ -1,6 +1,7 @@
 package io.tidemark.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.core.offset.Position;
@@ -96,6 +97,35 @@ class RaftTlsTest {
         cluster.awaitAllFollow();
         commit(away, 2);
         cluster.awaitEqualReplicas();
+    }
+
+    @Test
+    void reloadedCertificatesCauseNoElection() throws Exception {
+        CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
+        LocalCluster cluster = clusters.create(directory, 3);
+        cluster.set("electionTimeoutMillis", "4000");
+        for (ClusterNode node : cluster.nodes()) {
+            certify(node, authority);
+        }
+        cluster.form();
+        ClusterNode leader = cluster.awaitAllFollow();
+        long term = leader.awaitStatus().term();
+
+        for (ClusterNode node : cluster.nodes()) {
+            long loads = certificateLoads(node);
+            certify(node, authority);
+            await(node + " reloads").atMost(ClusterNode.PATIENCE).until(() -> certificateLoads(node) > loads);
+            commit(node, 1);
+        }
+
+        assertThat(cluster.awaitAllFollow().awaitStatus().term()).isEqualTo(term);
+    }
+
+    private static long certificateLoads(ClusterNode node) {
+        return node.output()
+                .lines()
+                .filter(line -> line.contains("to other nodes, valid until"))
+                .count();
     }
 
     private static void certify(ClusterNode node, CertificateAuthority authority) throws Exception {

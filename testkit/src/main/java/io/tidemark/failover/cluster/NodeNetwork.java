@@ -3,6 +3,9 @@ package io.tidemark.failover.cluster;
 import static io.tidemark.failover.cluster.NetworkCommand.ip;
 import static io.tidemark.failover.cluster.NetworkCommand.ipIfPossible;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -105,6 +108,24 @@ public final class NodeNetwork implements AutoCloseable {
                 SlowLane lane = network.holdBack(EVERYTHING, Duration.ofMillis(1))) {
             return lane.passed() >= 0;
         } catch (IllegalStateException e) {
+            return false;
+        }
+    }
+
+    /** Returns whether connections can be reset. It tries, for the same reason. */
+    public static boolean canReset() {
+        if (!isInstalled("ip")) {
+            return false;
+        }
+        try (NodeNetwork network = new NodeNetwork(1);
+                ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName(network.subnet + "254"))) {
+            // The shell holds a connection to this process while ss lists the sockets that it has destroyed.
+            String script = "exec 3<>/dev/tcp/%s254/%d && ss -KHtn state established"
+                    .formatted(network.subnet, server.getLocalPort());
+            EndedProgram trial =
+                    EndedProgram.of(List.of("ip", "netns", "exec", network.namespace(1), "bash", "-c", script));
+            return trial.isGood() && trial.said().contains(network.address(1));
+        } catch (IllegalStateException | IOException e) {
             return false;
         }
     }
@@ -214,6 +235,17 @@ public final class NodeNetwork implements AutoCloseable {
     /** Drops the traffic from one node to another. The other direction stays open. */
     public Cut cutOneWay(ClusterNode from, ClusterNode to) {
         return cut(List.of(way(numberOf(from), numberOf(to))), EVERYTHING, "nothing from " + from + " to " + to);
+    }
+
+    /** Resets these nodes' connections to all other nodes, and returns how many there were. Clients keep theirs. */
+    public long reset(List<ClusterNode> reset) {
+        return reset.stream()
+                .map(node -> ip(
+                        "netns exec %s ss -KHtn state established dst %s0/24 and not dst %s254",
+                        namespace(numberOf(node)), subnet, subnet))
+                .flatMap(String::lines)
+                .filter(line -> line.contains(subnet))
+                .count();
     }
 
     /** Drops a percentage of the frames between nodes, and between nodes and clients. */

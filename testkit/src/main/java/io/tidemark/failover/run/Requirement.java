@@ -33,6 +33,9 @@ public enum Requirement {
     /** Packets that are dropped between nodes. */
     NFTABLES("root, iproute2 and nftables, to drop packets"),
 
+    /** Connections that are reset. */
+    RESET("root, iproute2 and a kernel that can destroy sockets, to reset connections"),
+
     /** Packets that are held back between nodes. */
     TRAFFIC_CONTROL("root, iproute2, nftables and a kernel with HTB, to hold packets back");
 
@@ -66,6 +69,7 @@ public enum Requirement {
             case ETCD -> isOnPath("etcd");
             case FAKETIME -> SteeredClock.isAvailable();
             case NFTABLES -> NodeNetwork.canBeCut();
+            case RESET -> NodeNetwork.canReset();
             case TRAFFIC_CONTROL -> NodeNetwork.canHoldBack();
         };
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.raft.election;
+
+import org.jspecify.annotations.NullMarked;
