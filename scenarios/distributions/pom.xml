@@ -69,6 +69,16 @@
             </dependencies>
         </profile>
         <profile>
+            <id>example</id>
+            <dependencies>
+                <dependency>
+                    <groupId>org.apache.rocketmq</groupId>
+                    <artifactId>rocketmq-example</artifactId>
+                    <version>${distribution.version}</version>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
             <id>grpc-client</id>
             <dependencies>
                 <dependency>

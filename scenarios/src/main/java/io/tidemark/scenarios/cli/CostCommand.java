@@ -2,6 +2,7 @@ package io.tidemark.scenarios.cli;
 
 import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.cost.CostBenchmark;
+import io.tidemark.scenarios.cost.ExampleBenchmark;
 import io.tidemark.scenarios.cost.FixedRateBenchmark;
 import io.tidemark.scenarios.cost.FullDledgerFile;
 import io.tidemark.scenarios.cost.ModerateRateBenchmark;
@@ -31,12 +32,12 @@ import picocli.CommandLine.Spec;
         name = "cost",
         mixinStandardHelpOptions = true,
         description =
-                "Measures what the plug-in costs a broker: disk writes and send latency at a moderate rate in three "
+                "Measures what the plug-in costs a broker: the throughput of RocketMQ's own benchmark, disk writes and send latency at a moderate rate in three "
                         + "deployments, and CPU time per message, throughput at full load and the queue report with 100,000 positions. Needs Linux.")
 final class CostCommand implements Callable<Integer> {
 
     private static final String PARTS =
-            "single, slave, controller, fixed-rate, full-load, report, threads, threads-large or dledger-file";
+            "example, example-controller, single, slave, controller, fixed-rate, full-load, report, threads, threads-large or dledger-file";
 
     private final PrintWriter out;
 
@@ -109,6 +110,8 @@ final class CostCommand implements Callable<Integer> {
 
     private List<Scenario> parts() {
         List<Scenario> parts = new ArrayList<>();
+        parts.add(new ExampleBenchmark(false, rounds, Duration.ofSeconds(seconds)));
+        parts.add(new ExampleBenchmark(true, rounds, Duration.ofSeconds(seconds)));
         for (ModerateRateBenchmark.Deployment deployment : ModerateRateBenchmark.Deployment.values()) {
             parts.add(new ModerateRateBenchmark(deployment, Duration.ofSeconds(moderateSeconds)));
         }

@@ -18,6 +18,17 @@ record Sample(
         Duration slavePluginCpu,
         Duration tidemarkCpu) {
 
+    /** Returns what has been added since an earlier sample of the same totals. */
+    Sample minus(Sample earlier) {
+        return new Sample(
+                messages - earlier.messages,
+                elapsed.minus(earlier.elapsed),
+                brokerCpu.minus(earlier.brokerCpu),
+                pluginCpu.minus(earlier.pluginCpu),
+                slavePluginCpu.minus(earlier.slavePluginCpu),
+                tidemarkCpu.minus(earlier.tidemarkCpu));
+    }
+
     double messagesPerSecond() {
         return messages * 1e9 / elapsed.toNanos();
     }

@@ -25,6 +25,8 @@ public enum Distribution {
     CONTAINER("container", "rocketmq53.version"),
     /** Proxy and broker. */
     PROXY("proxy", "rocketmq550.version"),
+    /** RocketMQ's examples, with its own benchmark. */
+    EXAMPLE("example", "rocketmq.version"),
     GRPC_CLIENT("grpc-client", "rocketmq-client-java.version");
 
     private final String profile;
