@@ -87,7 +87,8 @@ public record ExampleBenchmark(boolean hasController, int rounds, Duration perio
                 median(plugin, Sample::pluginMillisPerSecond),
                 median(plugin, Sample::slavePluginMillisPerSecond),
                 median(plugin, Sample::tidemarkMillisPerSecond)));
-        report.note(String.format(Locale.ROOT, "noise: the second stock broker has %.1f %% of the first", 100 * ratio(control, stock)));
+        report.note(String.format(
+                Locale.ROOT, "noise: the second stock broker has %.1f %% of the first", 100 * ratio(control, stock)));
         double ratio = (ratio(plugin, stock) + ratio(plugin, control)) / 2;
         report.target(
                 String.format(
@@ -101,7 +102,8 @@ public record ExampleBenchmark(boolean hasController, int rounds, Duration perio
     /** Returns the median of the rounds' ratios of throughput. */
     private static double ratio(List<Sample> samples, List<Sample> base) {
         return median(IntStream.range(0, base.size())
-                .mapToDouble(i -> samples.get(i).messagesPerSecond() / base.get(i).messagesPerSecond()));
+                .mapToDouble(
+                        i -> samples.get(i).messagesPerSecond() / base.get(i).messagesPerSecond()));
     }
 
     private static double median(List<Sample> samples, ToDoubleFunction<Sample> figure) {

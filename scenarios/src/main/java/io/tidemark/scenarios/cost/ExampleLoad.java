@@ -69,7 +69,9 @@ final class ExampleLoad {
         arguments.addAll(
                 List.of("-t", side.topic(), "-n", side.stage().nameServer().address()));
         Installation installation = new Installation(
-                side.directory().resolve(program.toLowerCase(Locale.ROOT)), Distribution.EXAMPLE, JavaRuntime.current());
+                side.directory().resolve(program.toLowerCase(Locale.ROOT)),
+                Distribution.EXAMPLE,
+                JavaRuntime.current());
         return side.stage()
                 .own(installation.start(
                         JVM_OPTIONS,
@@ -92,7 +94,9 @@ final class ExampleLoad {
     private void pause() throws IOException {
         Signals.send("STOP", producer.process());
         master.process()
-                .await("the consumer catches up", () -> offsets().equals(master.admin().ends(side.topic(), QUEUES)));
+                .await(
+                        "the consumer catches up",
+                        () -> offsets().equals(master.admin().ends(side.topic(), QUEUES)));
         if (side.hasPlugin()) {
             side.stage().tidemark().awaitOffsets(master, side.topic(), side.group(), offsets());
         }
