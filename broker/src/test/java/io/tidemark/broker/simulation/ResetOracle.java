@@ -18,7 +18,7 @@ final class ResetOracle {
     /** The time for a load and a write, and for a slave to find its master silent. */
     private static final int SETTLE_MILLIS = 4_000;
 
-    /** The cases in which a reset may be lost without a report. A stock broker loses it in each. */
+    /** The cases in which a reset may be lost or repeated without a report. A stock broker does the same in each. */
     enum Exemption {
         /** Tidemark does not hold a reset that was made at the broker, and the broker has ended or changed its role. */
         TOOLS_RESET_AND_RESTART,
@@ -27,7 +27,9 @@ final class ResetOracle {
         /** A consumer has taken the reset on a slave or on an earlier process, and the broker gets an offset from before it. */
         OLD_COMMIT_AFTER_RESTART,
         /** A master has served without Tidemark, and has ended. The next one cannot tell where the offsets in its file come from. */
-        RESTART_WITHOUT_TIDEMARK
+        RESTART_WITHOUT_TIDEMARK,
+        /** A client handles a second request 220 for a queue. As on a stock broker, that can repeat what it has read since the first. */
+        SECOND_REQUEST
     }
 
     private static final class Reset {
@@ -196,6 +198,15 @@ final class ResetOracle {
         return new Offset(offset, reset != null && reset.descendants.contains(offset) ? reset.id : 0);
     }
 
+    /** Reports that a consumer handles a request 220 that has waited behind another one for the same queue. */
+    void toldAgain(Position position) {
+        Reset reset = latest.get(position);
+        if (reset != null && !reset.commits.isEmpty()) {
+            exemptions.merge(Exemption.SECOND_REQUEST, 1, Integer::sum);
+            reset.commits.clear();
+        }
+    }
+
     /** Checks the redirected pull of a lite pull consumer. A stock broker overrides a seek only with a reset that it has assigned. */
     Offset redirected(SimulatedBroker broker, RunningConsumer consumer, Position position, long offset) {
         world.trace(() -> consumer + " is sent to " + offset + " of " + position);
@@ -209,11 +220,15 @@ final class ResetOracle {
         if (consumer.kind == RunningConsumer.Kind.SEEKING
                 && reset != null
                 && (!broker.consumers.usesServerSide
-                        || (reset.millis < broker.startMillis ? !isAtEnd : reset.takenOn != null))) {
+                        || (wasLoaded(reset, broker) ? !isAtEnd : reset.takenOn != null))) {
             world.fail(new Violation(Violation.Kind.SKIPS, "the seek of " + consumer + " is overridden"));
         }
         repeats.remove(queue);
         return moves(broker, position, offset);
+    }
+
+    private static boolean wasLoaded(Reset reset, SimulatedBroker broker) {
+        return reset.millis < broker.startMillis || (reset.takenOn != null && !reset.takenOn.equals(broker));
     }
 
     /** Takes a pull of a consumer that keeps its own offsets. Once it reads from the target, it is where the operator wants it. */
@@ -282,8 +297,9 @@ final class ResetOracle {
             }
             return;
         }
-        if (!reset.commits.isEmpty()
-                && reset.commits.get(reset.commits.size() - 1).offset == commit.value()
+        long reached = reset.commits.isEmpty() ? reset.target : reset.commits.get(reset.commits.size() - 1).offset;
+        if (reset.takenOn != null
+                && reached == commit.value()
                 && isStored
                 && queue.next != null
                 && queue.next.value() == commit.value()) {

@@ -100,7 +100,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     private final int seekPercent;
 
     /** A request 220. One without offsets is for another topic. */
-    private record Request(SimulatedBroker sender, Map<Integer, Long> offsets) {}
+    private record Request(SimulatedBroker sender, Map<Integer, Long> offsets, boolean isSecond) {}
 
     /** The requests that wait for their pause. */
     private final Deque<Request> requests = new ArrayDeque<>();
@@ -238,10 +238,11 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     public void receiveReset(Map<Integer, Long> offsets) {
         if (kind == Kind.PUSH || kind == Kind.ORDERLY) {
             SimulatedBroker sender = Objects.requireNonNull(broker).broker();
-            if (requests.isEmpty()) {
-                requests.addAll(Collections.nCopies(site.setup.otherPauses(), new Request(sender, Map.of())));
+            boolean isSecond = !requests.isEmpty();
+            if (!isSecond) {
+                requests.addAll(Collections.nCopies(site.setup.otherPauses(), new Request(sender, Map.of(), false)));
             }
-            requests.add(new Request(sender, Map.copyOf(offsets)));
+            requests.add(new Request(sender, Map.copyOf(offsets), isSecond));
         }
     }
 
@@ -258,6 +259,9 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
             resumeMillis = now() + PAUSE_MILLIS;
             named.forEach(RunningConsumer::drop);
         } else if (now() >= resumeMillis) {
+            if (request.isSecond) {
+                named.forEach(queue -> oracle.toldAgain(queue.position));
+            }
             named.forEach(queue -> restart(
                     request.sender, queue, Objects.requireNonNull(request.offsets.get(queue.position.queueId()))));
             requests.remove();

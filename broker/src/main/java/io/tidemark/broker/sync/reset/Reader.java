@@ -70,8 +70,12 @@ final class Reader {
     long pulledFrom = NONE;
 
     long pulledTo = NONE;
+    long firstPull = NONE;
 
     long committed = NONE;
+
+    /** Whether the last commit was more than the repetition of an offset at which the client stands. */
+    boolean hasJumpedToCommit;
 
     /** The range in which a commit may be from before the reset, although the client has pulled those messages again. */
     long oldMin;
@@ -102,10 +106,15 @@ final class Reader {
     void query(long offset, boolean asConsumer) {
         asked = offset;
         hasAskedAsConsumer = asConsumer;
-        if (requested.remove(Long.valueOf(committed))) {
+        if (hasJumpedToCommit && requested.remove(Long.valueOf(committed))) {
             committed = NONE;
             hasHandledRequest = true;
         }
+    }
+
+    void commit(long offset) {
+        hasJumpedToCommit = offset != committed && offset != asked;
+        committed = offset;
     }
 
     /**
@@ -128,18 +137,6 @@ final class Reader {
                 // RocketMQ 4 counts one message for a pull that waits.
                 && offset >= reached - 1
                 && offset <= Math.max(reached, oldMax);
-    }
-
-    /** Joins the reader of the same client's later connection, and returns the one that stays. */
-    Reader join(Reader later) {
-        if (later.state != State.UNTOLD) {
-            later.requested.addAll(requested);
-            return later;
-        }
-        if (later.asked != NONE) {
-            query(later.asked, true);
-        }
-        return this;
     }
 
     /** Notes the sender of an old commit. The wait for an untold consumer begins with the first that shows it to be registered. */

@@ -126,10 +126,7 @@ final class Reset {
         Reader found = null;
         for (Reader reader : readers.toArray(new Reader[0])) {
             if (found != null && found.client.is(client) && reader.client.is(client)) {
-                // The heartbeat shows that a new connection belongs to a known consumer.
-                Reader joined = found.join(reader);
-                readers.remove(joined.equals(found) ? reader : found);
-                found = joined;
+                found = join(found, reader, nowNanos);
             } else if (reader.client.is(client) || (found == null && reader.client.mayBe(client))) {
                 found = reader;
             }
@@ -141,6 +138,23 @@ final class Reset {
             found.client = client;
         }
         return found;
+    }
+
+    /** Joins two readers, once a heartbeat has shown that a new connection belongs to a known consumer. Returns the one that stays. */
+    private Reader join(Reader known, Reader later, long nowNanos) {
+        if (later.state != Reader.State.UNTOLD) {
+            later.requested.addAll(known.requested);
+            readers.remove(known);
+            return later;
+        }
+        readers.remove(later);
+        if (known.state == Reader.State.TOLD && !known.willQuery() && later.firstPull == known.sentTo) {
+            pullsFrom(known.sentTo, known, true, nowNanos);
+        }
+        if (later.asked != NONE) {
+            known.query(later.asked, true);
+        }
+        return known;
     }
 
     /** Notes the response to a query. That ends nothing: only the sender's next pull or commit shows that it consumes. */
@@ -172,6 +186,7 @@ final class Reset {
             continues(reader, offset, resume, nowNanos);
         }
         reader.asked = NONE;
+        reader.firstPull = reader.firstPull == NONE ? offset : reader.firstPull;
         reader.pulledFrom = offset;
         reader.pulledTo = offset + messages;
         return NONE;
@@ -192,6 +207,7 @@ final class Reset {
         boolean hasTarget = state == State.FOLLOWED || stored == target;
         reader.enter(hasTarget || state == State.LOST ? Reader.State.CURRENT : Reader.State.IGNORING, nowNanos);
         reader.committed = reader.asked;
+        reader.hasJumpedToCommit = false;
         if (hasTarget) {
             follow(reader, nowNanos);
         }
@@ -276,7 +292,7 @@ final class Reset {
         } else if (reader.isBehind()) {
             commitsWhileBehind(reader, sender, offset, isForced, nowNanos);
         }
-        reader.committed = offset;
+        reader.commit(offset);
         if (state == State.LOST || reader.state == Reader.State.CURRENT) {
             return isLateRequest && state != State.LOST ? Commit.DROP : Commit.STORE;
         }
