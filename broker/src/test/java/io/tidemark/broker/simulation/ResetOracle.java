@@ -18,6 +18,9 @@ final class ResetOracle {
     /** The time for a load and a write, and for a slave to find its master silent. */
     private static final int SETTLE_MILLIS = 4_000;
 
+    /** The time that a reset needs to reach an attached broker. */
+    private static final int ARRIVAL_MILLIS = World.SLICE_MILLIS;
+
     /** The cases in which a reset may be lost or repeated without a report. A stock broker does the same in each. */
     enum Exemption {
         /** Tidemark does not hold a reset that was made at the broker, and the broker has ended or changed its role. */
@@ -49,6 +52,9 @@ final class ResetOracle {
         /** The process on which a consumer first continued from the target. */
         @Nullable
         SimulatedBroker takenOn;
+
+        /** When a consumer last continued from the reset; 0 if none has. */
+        long takenMillis;
 
         boolean wasTakenOnSlave;
 
@@ -217,10 +223,11 @@ final class ResetOracle {
         boolean isAtEnd = queue != null
                 && queue.next != null
                 && queue.next.value() == broker.store.queue(position).size();
+        // Until the broker has a reset, it still delivers the one before, which can have the same target.
         if (consumer.kind == RunningConsumer.Kind.SEEKING
                 && reset != null
                 && (!broker.consumers.usesServerSide
-                        || (wasLoaded(reset, broker) ? !isAtEnd : reset.takenOn != null))) {
+                        || (wasLoaded(reset, broker) ? !isAtEnd : reset.takenMillis > reset.millis + ARRIVAL_MILLIS))) {
             world.fail(new Violation(Violation.Kind.SKIPS, "the seek of " + consumer + " is overridden"));
         }
         repeats.remove(queue);
@@ -252,6 +259,7 @@ final class ResetOracle {
             return new Offset(offset, 0);
         }
         requireOnce(reset, position, offset);
+        reset.takenMillis = world.millis;
         if (reset.takenOn == null) {
             reset.takenOn = broker;
             reset.wasTakenOnSlave = broker.isSlave();

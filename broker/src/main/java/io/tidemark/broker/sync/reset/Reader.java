@@ -99,6 +99,7 @@ final class Reader {
         wasSentRequest = byRequest;
         if (byRequest) {
             requested.add(offset);
+            hasJumpedToCommit = false;
         }
     }
 

@@ -256,7 +256,9 @@ final class Reset {
     /** @param wasTold false if the client came to the offset by itself, so that it has no higher one from before */
     private void pullsFrom(long offset, Reader reader, boolean wasTold, long nowNanos) {
         reader.sentTo = offset;
-        reader.oldMin = reader.committed != NONE ? reader.committed : wasTold ? oldest : Long.MAX_VALUE;
+        // If it has pulled from before the table's old offset, another consumer has committed that.
+        long lowest = reader.oldMax > 0 && reader.oldMax < oldest ? 0 : oldest;
+        reader.oldMin = reader.committed != NONE ? reader.committed : wasTold ? lowest : Long.MAX_VALUE;
         reader.oldMax = Math.max(Math.max(reader.oldMax, reached), Math.max(reader.committed, reader.pulledTo));
         boolean wasIgnoring = reader.state == Reader.State.IGNORING;
         reader.enter(Reader.State.PULLING, nowNanos);
