@@ -26,7 +26,7 @@ public enum Distribution {
     /** Proxy and broker. */
     PROXY("proxy", "rocketmq550.version"),
     /** RocketMQ's examples, with its own benchmark. */
-    EXAMPLE("example", "rocketmq.version"),
+    EXAMPLE("example", "rocketmq550.version"),
     GRPC_CLIENT("grpc-client", "rocketmq-client-java.version");
 
     private final String profile;
