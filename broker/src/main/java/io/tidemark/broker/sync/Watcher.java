@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Long-polls Tidemark for changes that others make to this broker's positions, on a connection and thread of its own. */
 final class Watcher implements Environment.Watch {
     private static final int WAIT_MILLIS = 2_000;
-    private static final long RETRY_MILLIS = 100;
+    private static final long RETRY_MILLIS = 20;
     private static final long RETRY_MILLIS_MAX = 1_000;
 
     private final Tidemark tidemark;

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.slave.SlaveTerm;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** A master and a slave at a node that slows them down. */
+/** A master and a slave at a node that slows them down or fails. */
 class PacingTest extends TermFixture {
     private final Running master = attachedMaster();
 
@@ -56,5 +57,19 @@ class PacingTest extends TermFixture {
         tidemark.pauseMillis = 300;
 
         assertThat(((SlaveTerm) start(broker).term).follow()).isEqualTo(300);
+    }
+
+    @Test
+    void aSlaveTriesTheNextNodeAtOnceAndThenMoreRarely() {
+        FakeBroker broker = master.broker.replica();
+        broker.role = Role.SLAVE;
+        SlaveTerm slave = (SlaveTerm) start(broker).term;
+
+        for (int outage = 0; outage < 2; outage++) {
+            tidemark.down = true;
+            assertThat(LongStream.generate(slave::follow).limit(6)).containsExactly(20L, 40L, 80L, 160L, 200L, 200L);
+            tidemark.down = false;
+            slave.follow();
+        }
     }
 }

@@ -18,7 +18,8 @@ public final class FailureScenarios {
                         BusyFailover.all(),
                         SlaveReads.all(),
                         HardStarts.all(),
-                        VanishedNodes.all())
+                        VanishedNodes.all(),
+                        List.<Scenario>of(new LeaderKills()))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -23,7 +23,10 @@ final class Follower {
     /** Shorter than the pause between a master's batches. Synchronous commits that come faster are read together. */
     private static final long PAUSE_MILLIS = 15;
 
-    private static final long RETRY_MILLIS = 200;
+    /** The first pause after a failure is shorter than an early election in Tidemark. */
+    private static final long RETRY_MILLIS_MIN = 20;
+
+    private static final long RETRY_MILLIS_MAX = 200;
 
     /** The pause before all rows are read again, on nodes without a feed, or if they change faster than they can be listed. */
     private static final long RELIST_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -34,6 +37,7 @@ final class Follower {
     private long revision = FeedPage.NO_REVISION;
     private @Nullable Claim claim;
     private long resumeNanos;
+    private long retryMillis;
 
     /** Why the last request failed; "" if it succeeded. */
     private volatile String failure = "";
@@ -60,16 +64,18 @@ final class Follower {
     /** Waits for the next change. Returns how long to pause afterwards, in milliseconds. */
     long step() {
         if (environment.nanos() - resumeNanos < 0) {
-            return RETRY_MILLIS;
+            return RETRY_MILLIS_MAX;
         }
         try {
             followOrList();
             failure = "";
+            retryMillis = 0;
             followedNanos = environment.nanos();
             return Math.max(PAUSE_MILLIS, tidemark.pauseMillis());
         } catch (IOException e) {
             failure = String.valueOf(e.getMessage());
-            return RETRY_MILLIS;
+            retryMillis = Math.max(RETRY_MILLIS_MIN, Math.min(2 * retryMillis, RETRY_MILLIS_MAX));
+            return retryMillis;
         }
     }
 
