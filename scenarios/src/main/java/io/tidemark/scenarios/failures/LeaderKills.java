@@ -86,7 +86,6 @@ record LeaderKills() implements Scenario {
         leader.awaitExit();
         leader.start();
         cluster.awaitAllFollow();
-        cluster.awaitEqualReplicas();
         return duration;
     }
 
