@@ -59,6 +59,7 @@ class GroupLagTest {
                         70L,
                         69L,
                         null,
+                        null,
                         null));
         node.serves(
                 RequestCode.DESCRIBE_GROUP_LAG,
@@ -229,6 +230,7 @@ class GroupLagTest {
                 null,
                 null,
                 "mixed-filters".equals(cause) ? List.of("A", "B\n") : null,
+                null,
                 null));
         GroupLagBody body = new GroupLagBody(
                 BILLING, offset < 0 ? List.of() : queue, Map.of(), "", 0, offset < 0 ? queue : List.of());
@@ -239,7 +241,7 @@ class GroupLagTest {
     @CsvSource({
         "-1, STALLED, mixed-subscriptions, consumers subscribe to orders",
         "6, STALLED, duplicate-client-ids, its own instanceName",
-        "-1, STALLED, never-read, No consumer has committed an offset in orders queue 1",
+        "-1, STALLED, never-read, the consumer w has never committed an offset",
         "6, STALLED, reset-waiting, the consumer w has not continued from offset 6",
         "6, IDLE, unsubscribed, offsets delete --group billing --topic orders --all-brokers",
         "6, IDLE, removed-queue, 4 unread messages in removed queues (orders queue 1)",

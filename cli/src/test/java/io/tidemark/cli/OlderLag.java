@@ -86,6 +86,7 @@ final class OlderLag {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 }

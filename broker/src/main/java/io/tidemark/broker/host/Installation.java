@@ -208,7 +208,7 @@ public final class Installation {
             }
         });
         new RequestHooks(controller, replicator, lag, heartbeats, table, broker.consumers(), survivors).install();
-        new PullHook(replicator, broker.consumers(), broker.log(), survivors).install(controller);
+        new PullHook(replicator, broker.consumers(), broker.log(), lag, survivors).install(controller);
         RuntimeInfo.show(controller, hooks, () -> {
             Map<String, String> fields = replicator.statusFields();
             fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));

@@ -74,6 +74,14 @@ final class Backlog {
     private long storeMillis;
     private long lookedUpAt;
 
+    /** When that message was stored, on the monotonic clock. */
+    private long storedAt = QueuePulls.UNKNOWN;
+
+    private final Turn turn = new Turn();
+
+    /** Null unless the group runs, but has no offset in the queue. */
+    private @Nullable FirstMessage firstMessage;
+
     private long rewoundFrom;
     private long rewoundAt;
 
@@ -114,6 +122,7 @@ final class Backlog {
         if (!standing) {
             standingAt = now;
             waitingAt = now;
+            turn.restart();
         }
         if (!standing || candidate < first) {
             candidate = first;
@@ -142,6 +151,52 @@ final class Backlog {
         }
     }
 
+    /** Records that the queue's consumer has moved the offset forward. Call before {@link #observe}. */
+    void finishedTo(long next, TrackedGroup group, long now) {
+        if (client != null) {
+            turn.finished(group.progress(client.id), next, storedAt, locked, now);
+        }
+    }
+
+    /** Records how far a running consumer has pulled. Call after {@link #findClient}. */
+    void checkTurn(Pulls pulls, long pulledTo, TrackedGroup group, long now) {
+        // Most lag lasts for only one pass.
+        if (client == null && !standing) {
+            return;
+        }
+        turn.served(pulls.of(row.key, queueId, now), first, Math.min(pulledTo, end), now);
+        // Consumers behind a proxy have no ids, so one could seem to overtake another.
+        ConsumerProgress consumer = client == null || client.id.isEmpty() ? null : group.findProgress(client.id);
+        if (consumer != null && standing) {
+            turn.check(consumer, candidate, standingAt, locked, now);
+        }
+    }
+
+    /** Whether a message has waited for long, in a queue that a consumer has. */
+    boolean hasTurn(long now) {
+        return hasWaitedLong(now) && hasClient(now);
+    }
+
+    void addTurnTo(QueueReport report, long now) {
+        report.turn(queueId, turn.isBegun(now));
+    }
+
+    /** Records who has pulled a queue in which the running group has no offset, because no commit shows that. */
+    void pulledWithoutOffset(@Nullable QueuePulls pulls) {
+        long start = pulls == null ? -1 : pulls.firstOffset();
+        if (firstMessage == null || (start >= 0 && start != firstMessage.start)) {
+            firstMessage = new FirstMessage(start >= 0 ? start : end);
+        }
+        if (pulls != null && connection == null) {
+            connection = pulls.connection();
+        }
+    }
+
+    /** Returns for how long a consumer without an offset has had a message; 0 if it has had none. */
+    long firstMessageMillis(long now) {
+        return firstMessage == null ? 0 : firstMessage.waitingMillis(now);
+    }
+
     long standingMillis(long now) {
         return now - standingAt;
     }
@@ -157,13 +212,11 @@ final class Backlog {
      */
     boolean isBlocked(long pulledTo, boolean pushes, long now) {
         pulled = Math.min(pulledTo, end);
-        return (pushes || locked)
-                && !hasStaleLock
-                && now >= settledAt
-                && client != null
-                && now - clientAt < CLIENT_MILLIS
-                && candidate == offset
-                && pulled > offset;
+        return (pushes || locked) && hasClient(now) && now >= settledAt && candidate == offset && pulled > offset;
+    }
+
+    private boolean hasClient(long now) {
+        return !hasStaleLock && client != null && now - clientAt < CLIENT_MILLIS;
     }
 
     boolean hasWaitedLong(long now) {
@@ -182,6 +235,7 @@ final class Backlog {
     void consumersStarted() {
         candidate = first;
         matched = false;
+        firstMessage = null;
     }
 
     void requested(Object from) {
@@ -197,7 +251,8 @@ final class Backlog {
         Object own = connection;
         connection = null;
         Object last = own == null ? anyQueue : own;
-        QueueClient holder = isStanding() ? queues.lockHolder(row.topic, row.group, queueId) : null;
+        QueueClient holder =
+                isStanding() || Turn.hasWaited(storedAt, now) ? queues.lockHolder(row.topic, row.group, queueId) : null;
         locked = holder != null;
         hasStaleLock = holder != null && holder.address.isEmpty() && queues.consumers(row.group) > 0;
         QueueClient before = client;
@@ -210,6 +265,7 @@ final class Backlog {
         }
         if (before != null && client != null && !before.id.equals(client.id)) {
             settledAt = now + BLOCKED_MILLIS;
+            turn.restart();
         }
     }
 
@@ -241,7 +297,11 @@ final class Backlog {
     }
 
     boolean needsLookup() {
-        return !isFiltered() && (dated != candidate || (standing && !matched));
+        return !isFiltered() && (dated != candidate || (standing && !matched) || needsFirstMessage());
+    }
+
+    private boolean needsFirstMessage() {
+        return matched && firstMessage != null && firstMessage.needsLookup(end);
     }
 
     long lookedUpAt() {
@@ -252,7 +312,7 @@ final class Backlog {
      * Finds the oldest message that waits for the group, and its store time. Some consumers commit only the messages
      * that their filter matches, so their offsets stand before the others for good.
      */
-    void lookUp(Queues queues, long now) {
+    void lookUp(Queues queues, long now, long wallMillis) {
         lookedUpAt = now;
         String topic = row.topic;
         if (standing && !matched) {
@@ -268,7 +328,11 @@ final class Backlog {
         }
         if (!isFiltered() && dated != candidate) {
             storeMillis = queues.storeMillis(topic, queueId, candidate);
+            storedAt = storeMillis > 0 ? now - Math.max(0, wallMillis - storeMillis) : QueuePulls.UNKNOWN;
             dated = candidate;
+        }
+        if (firstMessage != null && needsFirstMessage()) {
+            firstMessage.lookUp(filter, queueId, candidate, end, now);
         }
     }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the broker's offsets with its queues, one pass per report. It only measures; Tidemark derives the status. Any
- * thread may call {@link #touch}, {@link #popped}, {@link #requested} and {@link #reset}; the other methods belong to
+ * thread may call {@link #touch}, {@link #popped}, {@link #pulled}, {@link #requested} and {@link #reset}; the other methods belong to
  * the thread {@code tidemark-report}.
  */
 public final class LagTracker {
@@ -47,6 +47,11 @@ public final class LagTracker {
     private final Map<String, TrackedRow> rows = new ConcurrentHashMap<>();
     private final Map<String, TrackedGroup> groups = new HashMap<>();
     private final Map<String, TopicBounds> topics = new HashMap<>();
+
+    private final Pulls pulls = new Pulls();
+
+    /** Whether passes are made, which also free the memory of {@link #pulls}. */
+    private volatile boolean isTracking;
 
     /** Whether {@link #rows} has exactly the table's rows as of the last pass. */
     private boolean hasAllRows;
@@ -103,7 +108,7 @@ public final class LagTracker {
 
     /**
      * Records the connection of a consumer's commit or POP. Consumers commit the queues that they have every 5 s, even
-     * when they have stopped pulling, so pulls need no hook. Neither blocks nor allocates.
+     * when they have stopped pulling. Neither blocks nor allocates.
      *
      * @param queueId negative for any of the row's queues
      */
@@ -112,6 +117,25 @@ public final class LagTracker {
         if (tracked != null) {
             tracked.requested(queueId, connection);
         }
+    }
+
+    /**
+     * Whether a pull must be passed to {@link #pulled}. That of a consumer which keeps up need not.
+     *
+     * @param commit the offset that the pull commits, or -1
+     */
+    public boolean needsPull(long offset, long commit) {
+        return isTracking && (commit < 0 || offset - commit > QueuePulls.BATCH);
+    }
+
+    /**
+     * Records a pull before the broker serves it.
+     *
+     * @param isPush whether the pull is known not to be a pull consumer's
+     */
+    public void pulled(String row, int queueId, Object connection, long offset, long commit, boolean isPush) {
+        long now = millis();
+        pulls.of(row, queueId, now).requested(connection, offset, commit, isPush, now);
     }
 
     /** Records that an operator has reset some of a row's queues. Does not block. */
@@ -124,6 +148,8 @@ public final class LagTracker {
 
     /** Forgets all observations. */
     void clear() {
+        isTracking = false;
+        pulls.clear();
         rows.clear();
         groups.clear();
         hasAllRows = false;
@@ -132,6 +158,8 @@ public final class LagTracker {
     /** Makes one pass over the table, and returns its report. */
     QueueReport pass() {
         long now = millis();
+        long wall = wallMillis.getAsLong();
+        isTracking = true;
         Map<String, ? extends Map<Integer, Long>> live = table.get();
         subscriptions.clear();
         queues.subscribers().forEach((group, all) -> subscriptions.put(group, new Subscriptions(all)));
@@ -145,7 +173,7 @@ public final class LagTracker {
             if (row != null) {
                 TopicBounds bounds = topics.computeIfAbsent(row.topic, topic -> new TopicBounds(queues, topic));
                 row.setResets(resetRows.getOrDefault(key, Collections.emptyMap()));
-                if (row.observe(positions, bounds, now)) {
+                if (row.observe(positions, bounds, group(row, now), now)) {
                     lagging.add(row);
                 } else if (row.hasLosses() || resetRows.containsKey(key)) {
                     withoutLag.add(row);
@@ -158,13 +186,13 @@ public final class LagTracker {
         lagging.stream()
                 .filter(row -> subscriptions(row).areAll(Subscriber.Style.PULL))
                 .forEach(row -> row.readTo(queues.pulled(row.key), now));
-        lookUp(lagging, now);
-        lagging.forEach(row -> row.findClients(queues, now));
+        lookUp(lagging, now, wall);
+        lagging.forEach(row -> row.findClients(queues, pulls, group(row, now), now));
+        pulls.expire(now);
 
         QueueReport report = new QueueReport();
         topics.values().forEach(bounds -> bounds.addTo(report));
         lagging.sort(Comparator.comparingInt(TrackedRow::priority));
-        long wall = wallMillis.getAsLong();
         lagging.forEach(row -> row.addTo(report, now, wall));
         addFiltersTo(report);
         Stream.concat(lagging.stream(), withoutLag.stream())
@@ -173,6 +201,9 @@ public final class LagTracker {
         lagging.forEach(row -> row.addDetailsTo(report));
         withoutLag.forEach(row -> row.addDetailsTo(report));
         lagging.forEach(row -> row.addReadsTo(report, queues, subscriptions(row), now));
+        lagging.forEach(row -> row.addTurnsTo(report, now));
+        groups.values().forEach(group -> group.addProgressTo(report, now));
+        report.resetsOnServer(queues.resetsOnServer());
         return report;
     }
 
@@ -282,7 +313,7 @@ public final class LagTracker {
     }
 
     /** Does the lookups that have waited longest, and then continues those whose filter has more to compare. */
-    private void lookUp(List<TrackedRow> lagging, long now) {
+    private void lookUp(List<TrackedRow> lagging, long now, long wall) {
         Deque<Backlog> due = lagging.stream()
                 .flatMap(row -> row.backlogs().stream())
                 .filter(Backlog::needsLookup)
@@ -292,7 +323,7 @@ public final class LagTracker {
         long started = millis();
         for (int i = 0; i < LOOKUPS_MAX && !due.isEmpty() && millis() - started < LOOKUP_MILLIS_MAX; i++) {
             Backlog backlog = due.removeFirst();
-            backlog.lookUp(queues, now);
+            backlog.lookUp(queues, now, wall);
             if (backlog.needsLookup()) {
                 due.addLast(backlog);
             }

@@ -54,6 +54,9 @@ public interface Queues {
     @Nullable
     QueueCause restriction(String topic, String group);
 
+    /** Returns {@code useServerSideResetOffset}, without which {@code mqadmin} cannot reset a single queue. */
+    boolean resetsOnServer();
+
     /** Returns whether a proxy in cluster mode is known to be connected. */
     boolean hasProxy();
 }

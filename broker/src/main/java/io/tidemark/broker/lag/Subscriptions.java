@@ -27,7 +27,9 @@ final class Subscriptions {
     private final int consumers;
     private final boolean hasDuplicateIds;
     private final boolean allNameTheirTopics;
-    private final boolean allCommitEveryQueue;
+
+    /** Whether each queue gets an offset soon after a consumer takes it, even without a message. */
+    final boolean allCommitEveryQueue;
 
     Subscriptions(List<Subscriber> subscribers) {
         Set<String> ids = new HashSet<>();
@@ -84,10 +86,5 @@ final class Subscriptions {
                 && !topics().isEmpty()
                 && !topics().contains(topic)
                 && !topic.startsWith(RETRY_PREFIX);
-    }
-
-    /** Whether each of a topic's queues gets an offset soon after a consumer takes it. */
-    boolean expectsOffsets(String topic) {
-        return allCommitEveryQueue && topics().contains(topic);
     }
 }

@@ -1,8 +1,11 @@
 package io.tidemark.broker.lag;
 
 import io.tidemark.broker.wire.QueueReport;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A group's consumers and dead letters. Used only by the thread {@code tidemark-report}. */
 final class TrackedGroup {
@@ -18,6 +21,9 @@ final class TrackedGroup {
 
     /** -1 before the first pass. */
     private long deadLetters = -1;
+
+    /** By client id, of the consumers that have recently finished a message of a backlog. */
+    private final Map<String, ConsumerProgress> progress = new HashMap<>(0);
 
     private int rows;
     private boolean inUse;
@@ -46,6 +52,33 @@ final class TrackedGroup {
 
     boolean isInUse() {
         return inUse;
+    }
+
+    ConsumerProgress progress(String clientId) {
+        return progress.computeIfAbsent(clientId, first -> new ConsumerProgress());
+    }
+
+    @Nullable
+    ConsumerProgress findProgress(String clientId) {
+        return progress.get(clientId);
+    }
+
+    /** Adds the consumers that work off a backlog. */
+    void addProgressTo(QueueReport report, long now) {
+        if (progress.isEmpty()) {
+            return;
+        }
+        progress.values().removeIf(consumer -> consumer.isOutdated(now));
+        long behind = progress.values().stream()
+                .filter(consumer -> consumer.isBehind(now))
+                .count();
+        if (behind > 0 && report.workers(name, (int) behind)) {
+            progress.forEach((clientId, consumer) -> {
+                if (consumer.isBehind(now)) {
+                    report.worker(clientId, now - consumer.behindQueuedAfter);
+                }
+            });
+        }
     }
 
     void addTo(QueueReport report, Queues queues, long now, long wallMillis) {

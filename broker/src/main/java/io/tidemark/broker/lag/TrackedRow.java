@@ -121,7 +121,7 @@ final class TrackedRow {
     }
 
     /** Compares the row's positions with the topic's readable queues. Returns whether any queue has lag. */
-    boolean observe(Map<Integer, Long> positions, TopicBounds bounds, long now) {
+    boolean observe(Map<Integer, Long> positions, TopicBounds bounds, TrackedGroup ofGroup, long now) {
         observeRemoved(positions, bounds);
         if (bounds.readable() != offsets.length) {
             resize(bounds.readable());
@@ -133,6 +133,10 @@ final class TrackedRow {
             TopicBounds.Queue queue = bounds.queue(queueId);
             Long offset = positions.get(queueId);
             found += offset == null ? 0 : 1;
+            Backlog before = backlogs[queueId];
+            if (before != null && offset != null && offset > before.firstWanted() && !wasReset) {
+                before.finishedTo(offset, ofGroup, now);
+            }
             lagging |= observe(queueId, offset == null ? -1 : offset, queue, now);
         }
         if (found < positions.size()) {
@@ -223,11 +227,29 @@ final class TrackedRow {
         backlogs = Arrays.copyOf(backlogs, readable);
     }
 
-    /** Finds the consumers that have the queues with lag. */
-    void findClients(Queues queues, long now) {
+    /** Finds the consumers that have the queues with lag, and whether they have begun the messages that wait. */
+    void findClients(Queues queues, Pulls pulls, TrackedGroup ofGroup, long now) {
         Object popping = anyQueue;
         anyQueue = null;
-        backlogs().forEach(backlog -> backlog.findClient(queues, popping, now));
+        Map<Integer, Long> pulled = activeAt == NEVER ? Collections.emptyMap() : queues.pulled(key);
+        for (Backlog backlog : backlogs()) {
+            if (activeAt != NEVER && offsets[backlog.queueId] < 0) {
+                backlog.pulledWithoutOffset(pulls.find(key, backlog.queueId));
+            }
+            backlog.findClient(queues, popping, now);
+            if (activeAt != NEVER) {
+                backlog.checkTurn(pulls, pulled.getOrDefault(backlog.queueId, 0L), ofGroup, now);
+            }
+        }
+    }
+
+    /** Adds the queues in which a message has waited for long at a running consumer. */
+    void addTurnsTo(QueueReport report, long now) {
+        List<Backlog> waiting = backlogs();
+        waiting.removeIf(backlog -> activeAt == NEVER || !backlog.hasTurn(now));
+        if (!waiting.isEmpty() && report.rowTurns(key, waiting.size())) {
+            waiting.forEach(backlog -> backlog.addTurnTo(report, now));
+        }
     }
 
     /**
@@ -318,7 +340,7 @@ final class TrackedRow {
             }
         });
         boolean offsetsAreDue =
-                subscriptions.expectsOffsets(topic) && activeAt != NEVER && now - activeAt >= FIRST_OFFSET_MILLIS;
+                subscriptions.topics().contains(topic) && activeAt != NEVER && now - activeAt >= FIRST_OFFSET_MILLIS;
         for (int queueId = 0; queueId < offsets.length; queueId++) {
             Backlog backlog = backlogs[queueId];
             if (backlog == null) {
@@ -328,7 +350,7 @@ final class TrackedRow {
                 causes.put(queueId, ofTopic);
             } else if (backlog.hasStaleLock()) {
                 causes.put(queueId, QueueCause.STALE_LOCK);
-            } else if (offsetsAreDue && offsets[queueId] < 0 && backlog.waitingMillis(now) >= FIRST_OFFSET_MILLIS) {
+            } else if (offsetsAreDue && offsets[queueId] < 0 && isOffsetOverdue(backlog, subscriptions, now)) {
                 causes.put(queueId, QueueCause.NEVER_READ);
             }
         }
@@ -338,6 +360,11 @@ final class TrackedRow {
         if (!causes.isEmpty()) {
             report.causes(key, causes);
         }
+    }
+
+    private static boolean isOffsetOverdue(Backlog backlog, Subscriptions subscriptions, long now) {
+        return backlog.waitingMillis(now) >= FIRST_OFFSET_MILLIS
+                && (subscriptions.allCommitEveryQueue || backlog.firstMessageMillis(now) >= FIRST_OFFSET_MILLIS);
     }
 
     /** A consumer that stays at the target of a reset is blocked only if a message waits there. */

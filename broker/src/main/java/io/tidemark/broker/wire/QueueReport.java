@@ -27,7 +27,7 @@ public final class QueueReport {
     private static final int FILTERED = 2;
 
     /** The nodes' limit, less the version, the flags, the counts and the frame of the details. */
-    private static final int BYTES_MAX = (4 << 20) - 15 * ByteWriter.VARINT_BYTES_MAX;
+    private static final int BYTES_MAX = (4 << 20) - 18 * ByteWriter.VARINT_BYTES_MAX;
 
     private static final int ELEMENTS_MAX = 500_000;
     private static final int QUEUE_BYTES_MAX = 21;
@@ -50,8 +50,11 @@ public final class QueueReport {
     private final Section causes = new Section();
     private final Section reads = new Section();
     private final Section filters = new Section();
+    private final Section turns = new Section();
+    private final Section workers = new Section();
     private final List<Section> details =
-            Arrays.asList(readableTopics, groups, clients, detailRows, causes, reads, filters);
+            Arrays.asList(readableTopics, groups, clients, detailRows, causes, reads, filters, turns, workers);
+    private boolean resetsOnServer;
 
     /** Counted from 1. */
     private final Map<QueueClient, Integer> clientNumbers = new HashMap<>();
@@ -152,11 +155,7 @@ public final class QueueReport {
 
     /** Starts a row's {@link #read}s, which must follow in ascending order. Returns false if they do not fit. */
     public boolean rowReads(String key, int queues) {
-        boolean fits = reserveDetail(key, queues, READ_BYTES_MAX);
-        if (fits) {
-            reads.add(key).varint(queues);
-        }
-        return fits;
+        return start(reads, key, queues, READ_BYTES_MAX);
     }
 
     /** Adds a queue whose consumer has pulled the messages before an offset. */
@@ -177,6 +176,38 @@ public final class QueueReport {
         }
     }
 
+    /** Starts a row's {@link #turn}s, which must follow in ascending order. Returns false if they do not fit. */
+    public boolean rowTurns(String key, int queues) {
+        return start(turns, key, queues, CAUSE_BYTES_MAX);
+    }
+
+    /** Adds a queue whose first message has waited for long at a consumer, and whether that is known to have begun it. */
+    public void turn(int queueId, boolean isBegun) {
+        turns.out.varint(queueId).varint(isBegun ? 1 : 0);
+    }
+
+    /** Starts a group's {@link #worker}s. Returns false if they do not fit. */
+    public boolean workers(String group, int consumers) {
+        return start(workers, group, consumers, CLIENT_BYTES_MAX);
+    }
+
+    /** Adds a consumer that has recently finished a message which had waited for its threads for up to this long. */
+    public void worker(String clientId, long queuedMillis) {
+        workers.out.text(clientId).varint(queuedMillis);
+    }
+
+    public void resetsOnServer(boolean isSet) {
+        resetsOnServer = isSet;
+    }
+
+    private boolean start(Section section, String name, int count, int bytesEach) {
+        boolean fits = reserveDetail(name, count, bytesEach);
+        if (fits) {
+            section.add(name).varint(count);
+        }
+        return fits;
+    }
+
     /** Whether anything did not fit. */
     public boolean isTruncated() {
         return truncated || detailsTruncated;
@@ -185,9 +216,14 @@ public final class QueueReport {
     /** The details are the name of a topic without queues, which older nodes accept and ignore. */
     public byte[] encode() {
         ByteWriter name = new ByteWriter().varint(DETAILS_MARK).varint(detailsTruncated ? TRUNCATED : 0);
-        Section last = reads.count + filters.count > 0 ? filters : causes.count > 0 ? causes : detailRows;
+        boolean hasTurns = turns.count + workers.count > 0;
+        Section last =
+                hasTurns ? workers : reads.count + filters.count > 0 ? filters : causes.count > 0 ? causes : detailRows;
         for (Section section : details.subList(0, details.indexOf(last) + 1)) {
             name.varint(section.count).append(section.out);
+        }
+        if (hasTurns) {
+            name.varint(resetsOnServer ? 1 : 0);
         }
         ByteWriter out = new ByteWriter().varint(VERSION).varint(truncated ? TRUNCATED : 0);
         out.varint(topics.count + 1).varint(name.size()).append(name).varint(0);

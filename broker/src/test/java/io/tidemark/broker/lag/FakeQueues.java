@@ -90,6 +90,11 @@ final class FakeQueues implements Queues {
     }
 
     @Override
+    public boolean resetsOnServer() {
+        return true;
+    }
+
+    @Override
     public boolean hasProxy() {
         return hasProxy;
     }

@@ -46,12 +46,12 @@ record GroupNotes(Terminal terminal, Servers servers) {
 
     private void rates(GroupLag total, double in) {
         boolean behind = total.lag().orElse(0L) > total.uncommitted().orElse(0L) && total.status() != GroupStatus.OK;
+        double out = total.outPerSecond().orElse(0.0);
         String catchUp = total.catchUpTime()
                 .map(time ->
                         time.toSeconds() == 0 ? "" : " At these rates, it catches up in " + Words.duration(time) + ".")
-                .orElse(behind ? " At these rates, it does not catch up." : "");
-        terminal.say("Messages per second: " + rate(in) + " in, "
-                + rate(total.outPerSecond().orElse(0.0)) + " out." + catchUp);
+                .orElse(behind && out <= in ? " At these rates, it does not catch up." : "");
+        terminal.say("Messages per second: " + rate(in) + " in, " + rate(out) + " out." + catchUp);
     }
 
     private static String rate(double perSecond) {

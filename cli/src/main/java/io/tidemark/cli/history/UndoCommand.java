@@ -110,6 +110,10 @@ public final class UndoCommand implements Callable<Integer> {
                     List.of(
                             new PlanOptions.Column("written", undo::written),
                             new PlanOptions.Column("movedSince", undo::movedSince)));
+            if (plan.moves().stream().map(PlannedMove::difference).anyMatch(by -> by != null && by < 0)) {
+                terminal.say(
+                        "The repeats include any messages that the undone change skipped, which the group has not read yet.");
+            }
             reportMoved(
                     plan,
                     moves.stream()

@@ -21,10 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Explains why a group's messages wait, and gives the next steps. No command changes anything without {@code --execute}. */
+/** Explains why a group's messages wait, and gives the next steps. No command of {@code tidemark} changes anything without {@code --execute}. */
 public final class GroupAdvice {
     private final GroupLagSummary summary;
     private final String defaultBroker;
+    private final Set<String> observedTopics = new HashSet<>();
     private final List<Step> steps = new ArrayList<>();
 
     /**
@@ -52,6 +53,9 @@ public final class GroupAdvice {
                 .flatMap(page -> Stream.concat(page.positions().stream(), page.queuesWithoutOffset().stream()))
                 .toList();
         GroupAdvice advice = new GroupAdvice(pages.get(0).summary(), defaultBroker);
+        queues.stream()
+                .filter(queue -> queue.observer() != null)
+                .forEach(queue -> advice.observedTopics.add(queue.topic()));
         advice.explainSilence(queues);
         advice.explainCauses(queues);
         advice.explainResets(queues);
@@ -75,7 +79,7 @@ public final class GroupAdvice {
                     "check");
             if (!broker.isEmpty()) {
                 add(
-                        "If that broker is gone for good, plan removing its positions:",
+                        "If that broker is gone for good, plan removing its offsets:",
                         "tidemark",
                         "brokers",
                         "forget",
@@ -136,8 +140,14 @@ public final class GroupAdvice {
                         "Some of the group's consumers have the same client id, so they take the same queues. Messages wait in "
                                 + named + ". Give each consumer its own instanceName.");
             case NEVER_READ ->
-                add("No consumer has committed an offset in " + named
-                        + ". Check the consumers' allocation strategy, and look for a blocked listener.");
+                add(
+                        first.map(GroupAdvice::consumer).orElse("").isEmpty()
+                                ? "No consumer has committed an offset in " + named
+                                        + ". Check the consumers' allocation strategy, and look for a blocked listener."
+                                : "Messages wait in " + named + ", where " + consumer
+                                        + " has never committed an offset. If it is a pull consumer that the application"
+                                        + " does not poll, remove it or give it another group. Otherwise look for a"
+                                        + " blocked listener.");
             case RESET_WAITING, RESET_LOST -> {
                 // See explainResets.
             }
@@ -147,8 +157,8 @@ public final class GroupAdvice {
                                 + ", which is not connected. Its successor gets the lock within 80 s. Do not skip: the waiting message is not at fault.");
             case UNSUBSCRIBED ->
                 addDeletion(
-                        "The group no longer subscribes to " + topic
-                                + ". If that is intended, plan removing its positions:",
+                        "The group no longer subscribes to " + topic + ".",
+                        "If that is intended, plan removing its offsets:",
                         topic);
             case REMOVED_QUEUE ->
                 add("The group has "
@@ -183,7 +193,8 @@ public final class GroupAdvice {
             case BROADCASTING ->
                 addDeletion(
                         "The group's consumers now broadcast, and keep their offsets themselves. The lag in " + topic
-                                + " is that of old offsets. To plan removing them:",
+                                + " is that of old offsets.",
+                        "To plan removing them:",
                         topic);
         }
     }
@@ -232,65 +243,11 @@ public final class GroupAdvice {
                 .orElse(null);
         if (worst != null && worst.status() == GroupStatus.STOPPED) {
             addDeletion(
-                    "Start the consumers of " + worst.topic()
-                            + ". If the group no longer reads it, plan removing its positions:",
+                    "Start the consumers of " + worst.topic() + ".",
+                    "If the group no longer reads it, plan removing its offsets:",
                     worst.topic());
         } else if (worst != null && worst.status() == GroupStatus.STALLED) {
-            explainStall(worst, Math.max(worst.offset(), orZero(worst.queueStart())));
-        }
-    }
-
-    private void explainStall(Position queue, long waiting) {
-        String queueId = Integer.toString(queue.queueId());
-        add(
-                "The group waits at offset " + waiting + " of " + name(queue) + ". "
-                        + (consumer(queue).isEmpty()
-                                ? "No consumer is known to have that queue; check that all have the same subscriptions:"
-                                : "Check the log and threads of the consumer" + consumer(queue)
-                                        + ", or restart it. For its threads:"),
-                "mqadmin",
-                "consumerStatus",
-                "-g",
-                summary.group(),
-                "-i",
-                Objects.toString(queue.client(), ""),
-                "-s");
-        if (!broker(queue).isEmpty()) {
-            add(
-                    "To read the message that waits:",
-                    "mqadmin",
-                    "queryMsgByOffset",
-                    "-b",
-                    broker(queue),
-                    "-t",
-                    queue.topic(),
-                    "-i",
-                    queueId,
-                    "-o",
-                    Long.toString(waiting));
-        }
-        Long repeats = queue.skipRepeats();
-        if (repeats != null) {
-            add(
-                    "The consumer has not finished that message. A skip drops it, and repeats "
-                            + (repeats == 0
-                                    ? "no other."
-                                    : "the " + Words.count(repeats, "message") + " after it, up to offset "
-                                            + (waiting + repeats) + ", which the consumer may have processed.")
-                            + " Skip it only if the consumer's log or threads name it. A listener that takes batches can hang in a later message, and one whose database is down hangs in all. To plan skipping that message:",
-                    "tidemark",
-                    "offsets",
-                    "reset",
-                    "--group",
-                    summary.group(),
-                    "--topic",
-                    queue.topic(),
-                    "--broker",
-                    broker(queue),
-                    "--queue",
-                    queueId,
-                    "--to-offset",
-                    Long.toString(waiting + 1));
+            steps.addAll(StallAdvice.steps(summary.group(), broker(worst), worst));
         }
     }
 
@@ -307,8 +264,22 @@ public final class GroupAdvice {
         }
     }
 
-    private void addDeletion(String text, String topic) {
-        add(text, "tidemark", "offsets", "delete", "--group", summary.group(), "--topic", topic, "--all-brokers");
+    /** RocketMQ has no command that removes a group's offsets in one topic. */
+    private void addDeletion(String finding, String offer, String topic) {
+        if (observedTopics.contains(topic)) {
+            add(finding + " Tidemark cannot remove the group's offsets there while the broker only observes.");
+        } else {
+            add(
+                    finding + " " + offer,
+                    "tidemark",
+                    "offsets",
+                    "delete",
+                    "--group",
+                    summary.group(),
+                    "--topic",
+                    topic,
+                    "--all-brokers");
+        }
     }
 
     private void add(String text, String... words) {
@@ -335,12 +306,12 @@ public final class GroupAdvice {
         return queue.broker().isEmpty() ? defaultBroker : queue.broker();
     }
 
-    private static String name(Position queue) {
+    static String name(Position queue) {
         return ResetAdvice.name(queue.broker(), queue.topic(), queue.queueId());
     }
 
     /** Returns the id and address of a queue's consumer, each after a space; "" if both are unknown. */
-    private static String consumer(Position queue) {
+    static String consumer(Position queue) {
         return (queue.client() == null ? "" : " " + queue.client())
                 + (queue.clientAddress() == null ? "" : " at " + queue.clientAddress());
     }

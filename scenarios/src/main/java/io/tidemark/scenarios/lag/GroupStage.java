@@ -51,8 +51,8 @@ record GroupStage(Stage stage, Broker broker, OperatorTools tools, StatusWatch s
         return consumer;
     }
 
-    /** Requires texts in a group's description, which must offer a skip only if one of them is part of that command. */
-    void requireDescription(String group, String... texts) throws IOException, InterruptedException {
+    /** Requires texts in a group's description, which must offer a skip only if one of them is part of that command. Returns it. */
+    String requireDescription(String group, String... texts) throws IOException, InterruptedException {
         String printed =
                 tools.shell("tidemark groups describe " + group + " 2>&1", 0).out();
         for (String text : texts) {
@@ -62,6 +62,7 @@ record GroupStage(Stage stage, Broker broker, OperatorTools tools, StatusWatch s
                 "a skip in " + printed,
                 printed.contains("--to-offset"),
                 String.join(" ", texts).contains("--to-offset"));
+        return printed;
     }
 
     void awaitOffset(String group, long offset) {

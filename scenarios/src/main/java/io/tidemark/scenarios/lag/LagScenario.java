@@ -65,6 +65,10 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
                 new ReadingScenario(
                         "lag-reading", Distribution.V5_5, Runtime.version().feature()),
                 new ReadingScenario("lag-reading-" + Distribution.V4_9.version(), Distribution.V4_9, 8),
+                new SlowScenario("lag-slow", Distribution.V5_5_1),
+                new SlowScenario("lag-slow-" + Distribution.V4_9.version(), Distribution.V4_9),
+                new ObservedStall(),
+                new FrozenOffsets(),
                 new SurprisesScenario(),
                 new PilotScenario());
     }

@@ -14,12 +14,12 @@ import java.nio.file.attribute.PosixFilePermissions;
  * The files with which a user's shell finds the playground: {@code env} and {@code bin/mqadmin}. The playground's directory
  * stands in for RocketMQ's, where the web page's {@code sh bin/mqadmin} must run.
  */
-final class ShellSetup {
+public final class ShellSetup {
 
     private ShellSetup() {}
 
     /** Writes the files, and returns the command that prepares a shell. */
-    static String write(Stage stage, Distribution release) throws IOException {
+    public static String write(Stage stage, Distribution release) throws IOException {
         Path directory = stage.directory().toAbsolutePath();
         Path bin = Files.createDirectories(directory.resolve("bin"));
         Installation tools = new Installation(directory.resolve("tools"), release, JavaRuntime.current());

@@ -15,10 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param beforeRestart the last report before an interruption in the last minute, after which the broker may measure
  *     from zero
  * @param silentMillis for how long the broker has not reported; {@link PositionLag#UNKNOWN} unless {@link #isSilent}
+ * @param observer the master's address if the broker only observes, and otherwise null
  */
-record BrokerReport(@Nullable Report latest, @Nullable Report beforeRestart, long silentMillis) {
+record BrokerReport(
+        @Nullable Report latest,
+        @Nullable Report beforeRestart,
+        long silentMillis,
+        @Nullable String observer) {
     /** A broker without a claim, from which no report is expected. */
-    static final BrokerReport UNCLAIMED = new BrokerReport(null, null, PositionLag.UNKNOWN);
+    static final BrokerReport UNCLAIMED = new BrokerReport(null, null, PositionLag.UNKNOWN, null);
 
     /** Whether the broker has a claim, but no fresh report under it. */
     boolean isSilent() {

@@ -10,11 +10,13 @@ import java.util.function.Predicate;
 /** The reports of the brokers that have a claim, at one moment. Immutable. */
 public final class LagView {
     private final Map<String, BrokerReport> reports;
+    private final Workers workers;
     private final long nowMillis;
     private final long nowNanos;
 
     LagView(Map<String, BrokerReport> reports, long nowMillis, long nowNanos) {
         this.reports = reports;
+        this.workers = new Workers(reports.values());
         this.nowMillis = nowMillis;
         this.nowNanos = nowNanos;
     }
@@ -31,7 +33,12 @@ public final class LagView {
     /** Joins a row of the table with its broker's report. */
     public RowLag row(String key, OffsetRow offsets) {
         return new RowLag(
-                key, offsets, reports.getOrDefault(RowKey.broker(key), BrokerReport.UNCLAIMED), nowMillis, nowNanos);
+                key,
+                offsets,
+                reports.getOrDefault(RowKey.broker(key), BrokerReport.UNCLAIMED),
+                workers,
+                nowMillis,
+                nowNanos);
     }
 
     /**

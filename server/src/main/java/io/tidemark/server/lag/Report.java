@@ -3,6 +3,7 @@ package io.tidemark.server.lag;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
+import io.tidemark.core.protocol.lag.QueueTurns;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -32,6 +33,8 @@ record Report(long token, long sequence, long receivedNanos, QueueReportBody bod
                     + details.causes().size()
                     + details.reads().size()
                     + details.filters().size();
+            QueueTurns turns = details.turns();
+            entries += turns == null ? 0 : turns.rows().size() + turns.workers().size();
         }
         return new Report(token, sequence, receivedNanos, body, BODY_BYTES + encoded.length + ENTRY_BYTES * entries);
     }

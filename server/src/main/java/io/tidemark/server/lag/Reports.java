@@ -107,9 +107,11 @@ final class Reports {
 
     private BrokerReport of(Claim claim, long nowNanos) {
         Report report = latest.get(claim.broker());
+        String observer = claim.observing() ? claim.claimant().owner() : null;
         if (report == null) {
             long sinceNanos = missingSinceNanos.computeIfAbsent(claim.broker(), broker -> nowNanos);
-            return new BrokerReport(null, null, Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos)));
+            return new BrokerReport(
+                    null, null, Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos)), observer);
         }
         Restart restart = restarts.get(claim.broker());
         return new BrokerReport(
@@ -117,6 +119,7 @@ final class Reports {
                 restart != null && isRestarting(claim.broker(), restart) ? restart.before() : null,
                 report.token() == claim.token() && report.isFresh(nowNanos)
                         ? PositionLag.UNKNOWN
-                        : report.ageMillis(nowNanos));
+                        : report.ageMillis(nowNanos),
+                observer);
     }
 }

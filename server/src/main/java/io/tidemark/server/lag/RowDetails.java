@@ -5,6 +5,7 @@ import static io.tidemark.server.lag.PositionLag.UNKNOWN;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueDetails;
+import io.tidemark.core.protocol.lag.QueueTurns;
 import io.tidemark.core.protocol.lag.ResetState;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,18 @@ public final class RowDetails {
     /** Returns the filters of the row's consumers if they differ, and otherwise an empty list. */
     public List<String> filters() {
         return filters;
+    }
+
+    /** Returns whether a queue's consumer has begun the message that has waited for long, or null if the broker does not say. */
+    QueueTurns.@Nullable Turn turn(int queueId) {
+        QueueTurns turns = details == null ? null : details.turns();
+        return turns == null ? null : RowLag.find(ofRow(turns.rows(), key), queueId, QueueTurns.Turn::queueId);
+    }
+
+    /** Whether the broker is known to have {@code useServerSideResetOffset}. It says so only while a message waits for long. */
+    public boolean resetsOnServer() {
+        QueueTurns turns = details == null ? null : details.turns();
+        return turns != null && turns.resetsOnServer();
     }
 
     /** Returns what a queue's consumer has pulled after the position's offset, or null if nothing is known. */

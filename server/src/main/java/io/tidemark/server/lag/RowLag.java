@@ -11,6 +11,7 @@ import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
+import io.tidemark.core.protocol.lag.QueueTurns;
 import io.tidemark.core.protocol.lag.ResetState;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class RowLag {
     private final OffsetRow offsets;
     private final BrokerReport broker;
     private final RowDetails details;
+    private final Workers workers;
 
     /** The present, or the time of the last report if the broker is silent. */
     private final long nowMillis;
@@ -54,15 +56,20 @@ public final class RowLag {
     private final List<Queue> queues;
     private final List<Queue> withoutOffset;
     private final List<Backlog> backlogs;
+
+    /** Whether the sum of the backlogs is lower than 30 to 60 s ago. */
+    private final boolean isShrinking;
+
     private final long activeMillis;
     private final @Nullable LaggingRow beforeRestart;
     private final List<Queue> queuesBeforeRestart;
 
-    RowLag(String key, OffsetRow offsets, BrokerReport broker, long nowMillis, long nowNanos) {
+    RowLag(String key, OffsetRow offsets, BrokerReport broker, Workers workers, long nowMillis, long nowNanos) {
         Report report = broker.latest();
         this.key = key;
         this.offsets = offsets;
         this.broker = broker;
+        this.workers = workers;
         this.details = RowDetails.of(key, report);
         this.nowMillis = report != null && broker.isSilent() ? nowMillis - broker.silentMillis() : nowMillis;
         this.reportAgeMillis = report == null ? UNKNOWN : report.ageMillis(nowNanos);
@@ -75,6 +82,7 @@ public final class RowLag {
                 ? null
                 : report.body().rows().get(RowKey.topicAtGroup(key));
         this.backlogs = lagging == null ? List.of() : lagging.backlogs();
+        this.isShrinking = isShrinking(backlogs, queues);
         this.activeMillis = lagging == null ? QueueReportBody.NONE : lagging.activeMillis();
         Report before = lagging == null ? null : broker.beforeRestart();
         this.queuesBeforeRestart =
@@ -120,6 +128,11 @@ public final class RowLag {
 
     public RowDetails details() {
         return details;
+    }
+
+    /** Returns the master's address if the row's broker only observes, and otherwise null. */
+    public @Nullable String observer() {
+        return broker.observer();
     }
 
     /** Returns for how long the row's broker has not reported, or {@link PositionLag#UNKNOWN} unless it is silent. */
@@ -193,6 +206,9 @@ public final class RowLag {
             return removed(queue, GroupStatus.IDLE, queue.end() - queue.start());
         }
         Backlog backlog = find(backlogs, queue.queueId(), Backlog::queueId);
+        if (backlog == null && isBeforeReport(1_000 * offsets.movedSeconds()) && isRunningWithoutLag()) {
+            return explained(queue, GroupStatus.IDLE, 0, 0, false);
+        }
         GroupStatus status = GroupStatus.IDLE;
         long lagMillis = UNKNOWN;
         if (backlog != null && backlog.filtered()) {
@@ -204,13 +220,15 @@ public final class RowLag {
                 status = GroupStatus.STOPPED;
             } else if (isUnassigned(queue)
                     && activeMillis >= STARTING_MILLIS_MAX
-                    && backlog.waitingMillis() >= WAITING_MILLIS_MAX) {
+                    && backlog.waitingMillis() >= WAITING_MILLIS_MAX
+                    && !waitsForItsTurn(backlog)) {
                 status = GroupStatus.STALLED;
             } else {
                 status = trend(queue, backlog);
             }
         }
-        return explained(queue, status, queue.end() - queue.start(), lagMillis, false);
+        long first = Math.max(queue.start(), backlog == null ? 0 : backlog.offset());
+        return explained(queue, status, Math.max(0, queue.end() - first), lagMillis, false);
     }
 
     /** Derives the i-th position from the last report, however old that is. */
@@ -219,22 +237,47 @@ public final class RowLag {
         if (queue == null) {
             return PositionLag.unknown(withoutLag(i));
         }
-        long offset = offsets.offset(i);
+        Backlog backlog = find(backlogs, offsets.queueId(i), Backlog::queueId);
+        // The stored offset stays behind the broker's while the nodes reject writes.
+        boolean isOlder = !offsets.held(i) && isBeforeReport(movedMillis(i));
+        long offset = isOlder && backlog != null ? Math.max(offsets.offset(i), backlog.offset()) : offsets.offset(i);
         long lag = Math.max(0, queue.end() - Math.max(offset, queue.start()));
         if (lag > 0 && queue.queueId() >= unreadableFrom) {
             return removed(queue, withoutLag(i), lag);
         }
-        Backlog backlog = find(backlogs, offsets.queueId(i), Backlog::queueId);
+        if (lag > 0 && isOlder && backlog == null && isComplete()) {
+            // The broker has no lag in this queue, or does not know the group.
+            return isRunningWithoutLag()
+                    ? explained(queue, GroupStatus.OK, 0, 0, false)
+                    : PositionLag.unknown(withoutLag(i));
+        }
         if (lag == 0 || (backlog != null && backlog.filtered() && !isResetBack(i, backlog))) {
             // A consumer that has passed the reported end shows that the queue has grown since.
-            boolean consumedSince =
-                    !offsets.held(i) && nowMillis - movedMillis(i) < reportAgeMillis + REPORT_DELAY_MILLIS;
+            boolean consumedSince = !offsets.held(i) && isSinceReport(movedMillis(i));
             long end = consumedSince ? Math.max(offset, queue.end()) : queue.end();
             return explained(new Queue(queue.queueId(), queue.start(), end), withoutLag(i), lag, 0, false);
         }
         long lagMillis = backlog == null || isResetBack(i, backlog) ? UNKNOWN : backlog.ageMillis();
         GroupStatus status = isUnreadDeadLetters() ? GroupStatus.IDLE : withLag(i, queue, backlog);
         return explained(queue, status, lag, lagMillis, isResetWaiting(i, backlog));
+    }
+
+    private boolean isSinceReport(long movedMillis) {
+        return nowMillis - movedMillis < reportAgeMillis + REPORT_DELAY_MILLIS;
+    }
+
+    private boolean isBeforeReport(long movedMillis) {
+        return movedMillis > 0 && !isSinceReport(movedMillis);
+    }
+
+    /** Whether the report has every queue in which the broker sees lag. */
+    private boolean isComplete() {
+        return details.isPresent() && !truncated;
+    }
+
+    /** Whether a queue of this row that has no backlog in the report is known to have no lag on the broker. */
+    private boolean isRunningWithoutLag() {
+        return isComplete() && offsets.size() > 0 && details.group().consumers() != 0;
     }
 
     /** As in {@code mqadmin}, the messages of a queue that consumers cannot read are not lag. */
@@ -296,7 +339,7 @@ public final class RowLag {
         QueueDetails.Read read = details.read(queueId);
         boolean counts = read != null
                 && (read.kind() == QueueDetails.Read.UNCOMMITTED
-                        || (alsoBlocked && read.kind() == QueueDetails.Read.BLOCKED));
+                        || (alsoBlocked && read.kind() == QueueDetails.Read.BLOCKED && !waitsForItsTurn(queueId)));
         return read != null && counts ? pulledOfLag(position, read) : 0;
     }
 
@@ -315,6 +358,35 @@ public final class RowLag {
             return pulledOfLag(position, read) - 1;
         }
         return read.kind() == QueueDetails.Read.BLOCKED_IN_ORDER ? 0 : UNKNOWN;
+    }
+
+    /** Whether the broker has seen that a queue's consumer has begun the message that waits. */
+    public boolean isBegun(int queueId) {
+        QueueTurns.Turn turn = details.turn(queueId);
+        return turn != null && turn.begun();
+    }
+
+    private boolean waitsForItsTurn(int queueId) {
+        Backlog backlog = find(backlogs, queueId, Backlog::queueId);
+        return backlog != null && waitsForItsTurn(backlog);
+    }
+
+    /** Whether a queue's consumer is still busy with messages that it may have got before this queue's first one. */
+    private boolean waitsForItsTurn(Backlog backlog) {
+        QueueTurns.Turn turn = details.turn(backlog.queueId());
+        LagCause cause = details.cause(backlog.queueId());
+        if (turn == null
+                || turn.begun()
+                || (cause != null && cause != LagCause.NEVER_READ && cause != LagCause.RESET_WAITING)) {
+            return false;
+        }
+        long queuedMillis = queuedMillis(backlog.queueId());
+        return queuedMillis != UNKNOWN && backlog.waitingMillis() - queuedMillis < WAITING_MILLIS_MAX;
+    }
+
+    private long queuedMillis(int queueId) {
+        QueueDetails.Client client = details.client(queueId);
+        return client == null ? UNKNOWN : workers.queuedMillis(RowKey.group(key), client.id());
     }
 
     private static long pulledOfLag(PositionLag position, QueueDetails.Read read) {
@@ -347,6 +419,9 @@ public final class RowLag {
         }
         if (isResetBack(i, backlog)) {
             return GroupStatus.REWOUND;
+        }
+        if (activeMillis != QueueReportBody.NONE && waitsForItsTurn(backlog)) {
+            return backlog.rewound() ? GroupStatus.REWOUND : trend(queue, backlog);
         }
         GroupStatus stuck = stuck(i, backlog, activeMillis);
         GroupStatus before = stuck == GroupStatus.STALLED ? null : stuckBeforeRestart(i);
@@ -386,12 +461,26 @@ public final class RowLag {
         Backlog before =
                 beforeRestart == null ? null : find(beforeRestart.backlogs(), queue.queueId(), Backlog::queueId);
         Queue queueBefore = find(queuesBeforeRestart, queue.queueId(), Queue::queueId);
-        return before != null
+        GroupStatus trend = before != null
                         && queueBefore != null
                         && backlog.earlierLag() == 0
                         && queue.end() - backlog.offset() >= before.earlierLag() / 2
                 ? measuredTrend(queueBefore, before)
                 : measuredTrend(queue, backlog);
+        // The lag of each queue grows between its turns, also while the consumer catches up.
+        return trend == GroupStatus.LAGGING && isShrinking && queuedMillis(queue.queueId()) != UNKNOWN
+                ? GroupStatus.OK
+                : trend;
+    }
+
+    private static boolean isShrinking(List<Backlog> backlogs, List<Queue> queues) {
+        long growth = 0;
+        for (Backlog backlog : backlogs) {
+            Queue queue = find(queues, backlog.queueId(), Queue::queueId);
+            growth +=
+                    queue == null ? 0 : queue.end() - Math.max(backlog.offset(), queue.start()) - backlog.earlierLag();
+        }
+        return growth < 0;
     }
 
     private static GroupStatus measuredTrend(Queue queue, Backlog backlog) {

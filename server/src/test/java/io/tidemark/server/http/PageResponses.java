@@ -43,7 +43,7 @@ final class PageResponses {
     static ObjectNode position(String broker, int queueId, GroupStatus status) {
         return JSON.valueToTree(new Position(
                 broker, "orders", queueId, 4_711, false, NOW, status, 0L, 5_911L, 1_200L, 45_000L, 0L, null, null, null,
-                null, null, null, null, null, null, null, null, null));
+                null, null, null, null, null, null, null, null, null, null));
     }
 
     /** Returns the response of {@code /api/v1/lag}. */

@@ -99,6 +99,23 @@ class ReadingTest {
     }
 
     @Test
+    void theLagIsTheBrokersWhileTheStoredOffsetIsFrozen() {
+        backlog = new Backlog(0, 93, false, false, 1_000, 0, 0, 0);
+
+        assertThat(billing().lag()).isEqualTo(7);
+    }
+
+    @Test
+    void aFrozenOffsetHasNoLagIfTheBrokerReportsNone() {
+        backlog = new Backlog(1, 0, false, false, 1_000, 0, 0, 0);
+        running.put("billing", new QueueDetails.Group(1, 0, 0));
+        assertThat(billing().lag()).isZero();
+
+        running.clear();
+        assertThat(sample().worst()).allMatch(group -> group.lag() == UNKNOWN);
+    }
+
+    @Test
     void differentFiltersAreAnAlarmWithoutLag() {
         commit("billing", 100);
         filters.put(ROW, List.of("A", "B"));
@@ -135,10 +152,12 @@ class ReadingTest {
     void aRewindRestartsTheRatesAndAGroupThatFallsBehindNeverCatchesUp() {
         sample();
         commit("billing", 10);
+        backlog = new Backlog(0, 10, true, false, 60_000, 0, 0, 0);
         assertThat(billing().reading().rates()).isEqualTo(GroupRates.UNKNOWN);
 
         end += 50;
         commit("billing", 20);
+        backlog = new Backlog(0, 20, true, false, 60_000, 0, 0, 0);
         assertThat(billing().reading().rates()).isEqualTo(new GroupRates(5, 1, UNKNOWN));
     }
 

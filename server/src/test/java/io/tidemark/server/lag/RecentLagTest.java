@@ -40,7 +40,8 @@ class RecentLagTest {
         tally.add(new RowLag(
                 TOPIC + '@' + group,
                 new AtStart(),
-                new BrokerReport(Report.of(1, 1, 0, body.encode()), null, UNKNOWN),
+                new BrokerReport(Report.of(1, 1, 0, body.encode()), null, UNKNOWN, null),
+                new Workers(List.of()),
                 0,
                 0));
         return tally;

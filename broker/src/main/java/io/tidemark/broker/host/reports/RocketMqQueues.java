@@ -237,6 +237,11 @@ public final class RocketMqQueues implements Queues {
     }
 
     @Override
+    public boolean resetsOnServer() {
+        return Symbol.SERVER_SIDE_RESETS.isTrue(controller.getBrokerConfig());
+    }
+
+    @Override
     public boolean hasProxy() {
         return !subscribedTopics(PROXY_GROUP).isEmpty();
     }

@@ -5,6 +5,7 @@ import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.host.resets.RocketMqConsumers;
+import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.survivor.Correction;
 import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.sync.Replicator;
@@ -12,13 +13,14 @@ import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.reset.Sender;
 import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.wire.QueueReport;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 
-/** The one wrapper of pulls. It reads a pull's fields once, and only while survivors or resets need them. Thread-safe. */
+/** The one wrapper of pulls. It reads a pull's fields once, and only while survivors, resets or the lag need them. Thread-safe. */
 public final class PullHook {
     static final int FLAG_COMMIT = 0x1;
     private static final int FLAG_SUBSCRIPTION = 0x4;
@@ -28,14 +30,20 @@ public final class PullHook {
     private final Resets resets;
     private final RocketMqConsumers consumers;
     private final RocketMqLog log;
+    private final LagTracker lag;
     private final @Nullable SurvivorHooks survivors;
 
     public PullHook(
-            Replicator replicator, RocketMqConsumers consumers, RocketMqLog log, @Nullable SurvivorHooks survivors) {
+            Replicator replicator,
+            RocketMqConsumers consumers,
+            RocketMqLog log,
+            LagTracker lag,
+            @Nullable SurvivorHooks survivors) {
         this.replicator = replicator;
         this.resets = replicator.resets();
         this.consumers = consumers;
         this.log = log;
+        this.lag = lag;
         this.survivors = survivors;
     }
 
@@ -52,14 +60,16 @@ public final class PullHook {
     private @Nullable RemotingCommand pull(Exchange exchange) throws Exception {
         SurvivorHooks watching = survivors == null || survivors.isIdle() ? null : survivors;
         boolean isSeen = watching != null || !resets.isIdle();
-        Position position = isSeen || consumers.pulls.needsRequests ? exchange.position() : null;
-        // A lite topic has a queue of its own.
-        if (position == null || !exchange.field("liteTopic").isEmpty()) {
-            return exchange.process();
-        }
         long offset = exchange.number("queueOffset");
         long flags = exchange.number("sysFlag");
-        if (offset < 0 || flags < 0) {
+        long commit = (flags & FLAG_COMMIT) == 0 ? -1 : exchange.number("commitOffset");
+        boolean isTracked = lag.needsPull(offset, commit);
+        Position position = isSeen || isTracked || consumers.pulls.needsRequests ? exchange.position() : null;
+        // A lite topic has a queue of its own.
+        if (position == null
+                || offset < 0
+                || flags < 0
+                || !exchange.field("liteTopic").isEmpty()) {
             return exchange.process();
         }
         String row = RowNames.of(position.topic, position.group);
@@ -72,7 +82,6 @@ public final class PullHook {
             }
             long target =
                     resets.pull(sender, row, position.queueId, offset, Math.max(0, exchange.number("maxMsgNums")));
-            long commit = (flags & FLAG_COMMIT) == 0 ? -1 : exchange.number("commitOffset");
             if (commit >= 0 && !resets.commit(sender, row, position.queueId, commit)) {
                 exchange.request.addExtField("sysFlag", Long.toString(flags & ~FLAG_COMMIT));
             }
@@ -84,6 +93,15 @@ public final class PullHook {
                         log.start(position.topic, position.queueId),
                         log.queueEnd(position.topic, position.queueId));
             }
+        }
+        if (isTracked && position.queueId < QueueReport.QUEUE_IDS) {
+            lag.pulled(
+                    row,
+                    position.queueId,
+                    exchange.connection.channel(),
+                    offset,
+                    commit,
+                    (flags & FLAG_LITE_PULL) == 0);
         }
         RemotingCommand response = exchange.process();
         if (consumers.pulls.needsRequests) {

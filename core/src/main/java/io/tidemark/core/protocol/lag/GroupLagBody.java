@@ -60,6 +60,7 @@ public record GroupLagBody(
      *     that a skip of it makes the consumer process again
      * @param filters the different filters of the topic's consumers; null if they agree
      * @param reset null if the position has no recent reset, or its state is unknown
+     * @param observer null unless the broker only observes, so that Tidemark cannot change its offsets
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Position(
@@ -86,7 +87,8 @@ public record GroupLagBody(
             @Nullable Long uncommitted,
             @Nullable Long skipRepeats,
             @Nullable List<String> filters,
-            @Nullable Reset reset) {
+            @Nullable Reset reset,
+            @Nullable Observer observer) {
         public Position {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(topic, "topic");
@@ -105,6 +107,18 @@ public record GroupLagBody(
             String state, @Nullable String client, @Nullable String clientAddress) {
         public Reset {
             Objects.requireNonNull(state, "state");
+        }
+    }
+
+    /**
+     * A broker that only observes.
+     *
+     * @param address the master's address
+     * @param resetsOneQueue whether {@code mqadmin} is known to be able to reset a single queue of a running group there
+     */
+    public record Observer(String address, boolean resetsOneQueue) {
+        public Observer {
+            Objects.requireNonNull(address, "address");
         }
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param causes ordered like {@code rows}. They may include a row in which the group has no offset
  * @param reads ordered like {@code rows}
  * @param filters by {@code topic@group}, the filters of consumers that do not agree on one
+ * @param turns null if no message has waited for long, or the plug-in is of 0.7.0 or earlier
  */
 public record QueueDetails(
         boolean truncated,
@@ -27,13 +28,26 @@ public record QueueDetails(
         Map<String, List<Position>> rows,
         Map<String, List<Cause>> causes,
         Map<String, List<Read>> reads,
-        Map<String, List<String>> filters) {
+        Map<String, List<String>> filters,
+        @Nullable QueueTurns turns) {
     /** The first byte. No topic in a row's key can contain it. */
     static final char MARK = '@';
 
     private static final int TRUNCATED = 1;
     private static final int TEXT_LENGTH_MAX = 255;
     private static final int FILTERS_MAX = 16;
+
+    /** Creates details without turns. */
+    public QueueDetails(
+            boolean truncated,
+            Map<String, Long> readable,
+            Map<String, Group> groups,
+            Map<String, List<Position>> rows,
+            Map<String, List<Cause>> causes,
+            Map<String, List<Read>> reads,
+            Map<String, List<String>> filters) {
+        this(truncated, readable, groups, rows, causes, reads, filters, null);
+    }
 
     /**
      * A queue whose consumer has pulled messages after the position's offset.
@@ -112,7 +126,7 @@ public record QueueDetails(
                 out.varint(position.client() == null ? 0 : clients.indexOf(position.client()) + 1);
             }
         });
-        boolean hasReads = !reads.isEmpty() || !filters.isEmpty();
+        boolean hasReads = !reads.isEmpty() || !filters.isEmpty() || turns != null;
         if (!causes.isEmpty() || hasReads) {
             out.varint(causes.size());
             causes.forEach((key, queues) -> {
@@ -126,6 +140,9 @@ public record QueueDetails(
         }
         if (hasReads) {
             encodeReads(out);
+        }
+        if (turns != null) {
+            turns.encode(out);
         }
         return out.toBytes();
     }
@@ -199,7 +216,8 @@ public record QueueDetails(
                 reader.count("reads"),
                 at -> at.byQueueId(queueId -> new Read(queueId, at.number("pulled"), at.number("kind"))));
         Map<String, List<String>> filters = reader.byName(reader.count("filters"), QueueDetails::readFilters);
-        return new QueueDetails(truncated, readable, groups, rows, causes, reads, filters);
+        QueueTurns turns = reader.in().position() >= end ? null : QueueTurns.decode(reader);
+        return new QueueDetails(truncated, readable, groups, rows, causes, reads, filters, turns);
     }
 
     private static List<String> readFilters(ReportReader reader) {
@@ -213,7 +231,7 @@ public record QueueDetails(
     }
 
     /** Many positions can refer to one client, so a long text would multiply the cost of decoding. */
-    private static String readShort(BodyReader in) {
+    static String readShort(BodyReader in) {
         String text = in.text();
         if (text.length() > TEXT_LENGTH_MAX) {
             throw BodyReader.corruption("text length=" + text.length() + ", expected at most " + TEXT_LENGTH_MAX);

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles {@code DESCRIBE_GROUP_LAG}: returns a group's lag and status, and one page of its positions. */
 public final class DescribeGroupLagHandler implements RequestHandler {
+    /** A message of this age can be ahead of a stalled queue's in the work of their consumer. */
+    private static final long OLD_MILLIS = 20_000;
+
     private final TableScans scans;
     private final Lag lag;
 
@@ -52,6 +55,9 @@ public final class DescribeGroupLagHandler implements RequestHandler {
 
         /** The number of stalled queues of each consumer, on all pages. */
         private final Map<String, Integer> stalledByConsumer = new HashMap<>();
+
+        /** Likewise, the number of queues that are stalled or have an old message. */
+        private final Map<String, Integer> behindByConsumer = new HashMap<>();
 
         private final int withoutOffsetMax;
         private final boolean large;
@@ -79,21 +85,34 @@ public final class DescribeGroupLagHandler implements RequestHandler {
             for (int i = 0; i < offsets.size(); i++) {
                 QueueItem item = new QueueItem(row, i, offsets.queueId(i), row.position(i));
                 page.offer(item.standing(), item.lag().lag(), key, item.queueId(), item);
-                if (item.lag().status() == GroupStatus.STALLED) {
-                    stalledByConsumer.merge(item.consumer(), 1, Integer::sum);
-                }
+                count(item);
             }
             addQueuesWithoutOffset(row);
         }
 
-        /** If several of a consumer's queues stall, the consumer or a service behind it is at fault, and not one message. */
+        private void count(QueueItem item) {
+            boolean isStalled = item.lag().status() == GroupStatus.STALLED;
+            if (isStalled) {
+                stalledByConsumer.merge(item.consumer(), 1, Integer::sum);
+            }
+            if (isStalled || item.lag().lagMillis() >= OLD_MILLIS) {
+                behindByConsumer.merge(item.consumer(), 1, Integer::sum);
+            }
+        }
+
+        /**
+         * If several of a consumer's queues stall, the consumer or a service behind it is at fault, and not one message. A consumer
+         * that has other old messages may not have begun this one.
+         */
         private GroupLagBody.Position toPosition(QueueItem item) {
-            return item.toPosition(stalledByConsumer.getOrDefault(item.consumer(), 0) == 1);
+            return item.toPosition(stalledByConsumer.getOrDefault(item.consumer(), 0) == 1
+                    && (item.row().isBegun(item.queueId()) || behindByConsumer.getOrDefault(item.consumer(), 0) == 1));
         }
 
         private void addQueuesWithoutOffset(RowLag row) {
             for (Queue queue : row.queuesWithoutOffset()) {
                 QueueItem item = new QueueItem(row, QueueItem.NO_OFFSET, queue.queueId(), row.position(queue));
+                count(item);
                 if (withoutOffset.size() < withoutOffsetMax && page.admits(item.standing())) {
                     withoutOffset.add(item);
                 }

@@ -32,8 +32,8 @@ record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
         return client == null ? "" : client.id();
     }
 
-    /** @param stallsAlone whether no other queue of the same consumer is stalled */
-    GroupLagBody.Position toPosition(boolean stallsAlone) {
+    /** @param isAtFault whether the queue's first message, and nothing else, is what its consumer hangs in */
+    GroupLagBody.Position toPosition(boolean isAtFault) {
         long uncommitted = row.uncommitted(lag, queueId, true);
         boolean hasOffset = i != NO_OFFSET;
         QueueDetails.Client client = lag.lag() == 0 ? null : row.details().client(queueId);
@@ -60,9 +60,17 @@ record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
                 cause == null ? null : cause.token(),
                 lag.stranded() == 0 ? null : lag.stranded(),
                 uncommitted == 0 ? null : uncommitted,
-                stallsAlone ? orNull(row.skipRepeats(lag, queueId)) : null,
+                isAtFault ? orNull(row.skipRepeats(lag, queueId)) : null,
                 cause == LagCause.MIXED_FILTERS ? row.details().filters() : null,
-                hasOffset ? reset() : null);
+                hasOffset ? reset() : null,
+                observer());
+    }
+
+    private GroupLagBody.@Nullable Observer observer() {
+        String address = row.observer();
+        return address == null
+                ? null
+                : new GroupLagBody.Observer(address, row.details().resetsOnServer());
     }
 
     private GroupLagBody.@Nullable Reset reset() {
