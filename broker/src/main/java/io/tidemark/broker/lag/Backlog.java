@@ -178,7 +178,8 @@ final class Backlog {
     }
 
     void addTurnTo(QueueReport report, long now) {
-        report.turn(queueId, turn.isBegun(now));
+        long queuedBy = turn.queuedBy(candidate, standingAt, locked);
+        report.turn(queueId, turn.isBegun(now), Math.max(0, now - Math.max(queuedBy, waitingAt)));
     }
 
     /** Records who has pulled a queue in which the running group has no offset, because no commit shows that. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Turn {
     /** A message of a consumer that keeps up can seem 10 s old, because of the intervals of its commits and of the reports. */
-    private static final long WAITED_MILLIS = 20_000;
+    private static final long WAITED_MILLIS = 15_000;
 
     /** Longer than an ordered consumer's turn, with its last message and its commit. */
     private static final long ORDERED_TURN_MILLIS = 100_000;
@@ -60,17 +60,22 @@ final class Turn {
                 ? (earlierMovedAt != UNKNOWN ? earlierMovedAt : Math.min(storedAt, movedAt - ORDERED_TURN_MILLIS))
                 : Math.max(storedAt, pulledAfter);
         if (queuedAfter != UNKNOWN) {
-            consumer.finished(queuedAfter, hasWaited(isOrdered ? storedAt : queuedAfter, now), now);
+            consumer.finished(queuedAfter, hasWaited(storedAt == UNKNOWN ? queuedAfter : storedAt, now), now);
         }
     }
 
     /** Checks whether the consumer has begun the message at an offset, which has been the queue's first since {@code standingAt}. */
     void check(ConsumerProgress consumer, long offset, long standingAt, boolean isOrdered, long now) {
-        long pulledBy = pulls == null ? UNKNOWN : pulls.pulledBy(offset);
-        long queuedBy = isOrdered ? Math.max(pulledBy, standingAt) : pulledBy;
-        if (begunAt == UNKNOWN && pulledBy != UNKNOWN && consumer.reached > queuedBy) {
+        long queuedBy = queuedBy(offset, standingAt, isOrdered);
+        if (begunAt == UNKNOWN && queuedBy != UNKNOWN && consumer.reached > queuedBy) {
             begunAt = now;
         }
+    }
+
+    /** Returns a time by which the message at an offset was queued for the consumer's threads, or {@link QueuePulls#UNKNOWN}. */
+    long queuedBy(long offset, long standingAt, boolean isOrdered) {
+        long pulledBy = pulls == null ? UNKNOWN : pulls.pulledBy(offset);
+        return isOrdered && pulledBy != UNKNOWN ? Math.max(pulledBy, standingAt) : pulledBy;
     }
 
     /** Records that the queue has another first message, or another consumer. */

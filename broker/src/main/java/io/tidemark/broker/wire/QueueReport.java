@@ -178,12 +178,12 @@ public final class QueueReport {
 
     /** Starts a row's {@link #turn}s, which must follow in ascending order. Returns false if they do not fit. */
     public boolean rowTurns(String key, int queues) {
-        return start(turns, key, queues, CAUSE_BYTES_MAX);
+        return start(turns, key, queues, READ_BYTES_MAX);
     }
 
-    /** Adds a queue whose first message has waited for long at a consumer, and whether that is known to have begun it. */
-    public void turn(int queueId, boolean isBegun) {
-        turns.out.varint(queueId).varint(isBegun ? 1 : 0);
+    /** Adds a queue whose first message has waited for long at a consumer, whether that is known to have begun it, and for how long it has had it. */
+    public void turn(int queueId, boolean isBegun, long queuedMillis) {
+        turns.out.varint(queueId).varint(isBegun ? 1 : 0).varint(queuedMillis);
     }
 
     /** Starts a group's {@link #worker}s. Returns false if they do not fit. */

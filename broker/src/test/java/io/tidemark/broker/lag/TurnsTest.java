@@ -97,7 +97,9 @@ class TurnsTest {
         work(3, passesPerTurn, -1);
 
         assertThat(begun).isEmpty();
-        assertThat(requireNonNull(details.turns()).rows().get(ROW)).contains(new QueueTurns.Turn(0, false));
+        assertThat(requireNonNull(details.turns()).rows().get(ROW))
+                .extracting(QueueTurns.Turn::queueId)
+                .contains(0);
         assertThat(workers()).singleElement().satisfies(worker -> {
             assertThat(worker.clientId()).isEqualTo("c");
             assertThat(worker.queuedMillis()).isGreaterThan(3L * passesPerTurn * 5_000);
@@ -114,6 +116,23 @@ class TurnsTest {
         work(4, passesPerTurn, 2);
 
         assertThat(begun).containsExactly(2);
+    }
+
+    @Test
+    void aBacklogWaitsAtItsConsumerOnlyFromItsPull() {
+        for (int i = 0; i < 100; i++) {
+            pass();
+        }
+        pullInRounds();
+        pass();
+
+        offsets.put(0, 8L);
+        pass();
+
+        assertThat(workers()).hasSize(1);
+        assertThat(requireNonNull(details.turns()).rows().get(ROW))
+                .hasSize(3)
+                .allMatch(turn -> turn.queuedMillis() < 11_000);
     }
 
     @Test

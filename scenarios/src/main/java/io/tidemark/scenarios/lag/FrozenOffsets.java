@@ -36,7 +36,7 @@ record FrozenOffsets() implements Scenario {
         groups.awaitOffset("behind", 10);
         ClusterNode node = stage.tidemark().cluster().nodes().get(0);
         node.stop();
-        node.set("logFreeBytesMin", Long.toString(1L << 50));
+        node.set("logFreeBytesMin", Long.toString(1L << 40));
         node.start();
         stage.tidemark().cluster().awaitLeader();
         groups.consumer("current", "*").start();

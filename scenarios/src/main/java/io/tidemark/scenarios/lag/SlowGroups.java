@@ -23,7 +23,6 @@ import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.apache.rocketmq.client.exception.MQClientException;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.MessageExt;
 
 /**
@@ -126,20 +125,18 @@ final class SlowGroups {
         lite.setNamesrvAddr(groups.stage().nameServer().address());
         lite.setClientIP(Installation.HOST);
         lite.setInstanceName("template");
-        lite.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         lite.subscribe("unpolled", "*");
         groups.stage().<AutoCloseable>own(lite::shutdown);
         lite.start();
         unpolledId = lite.buildMQClientId();
         groups.consumer("unpolled", "*").start();
-        groups.stage().nameServer().awaitMaster("unpolled", broker);
-        broker.process().await("the listener has its queues", () -> {
-            for (int queueId = 0; queueId < 4; queueId++) {
-                GroupStage.send(broker, "unpolled", queueId, "", 1);
-            }
-            return broker.admin().offsets("unpolled", "unpolled").values().stream()
-                    .anyMatch(offset -> offset > 0);
-        });
+    }
+
+    /** RocketMQ 5 gives a consumer the offset 0 if it starts at a queue that has recent messages, so these come later. */
+    private void sendToUnpolled() throws IOException {
+        for (int queueId = 0; queueId < 4; queueId++) {
+            GroupStage.send(groups.broker(), "unpolled", queueId, "", 1);
+        }
     }
 
     void check(OfferedCommands offered) throws InterruptedException {
@@ -149,6 +146,9 @@ final class SlowGroups {
                 Instant next = Instant.now().plusSeconds(10);
                 groups.statuses()
                         .await("a pause", "slow", group -> Instant.now().isAfter(next));
+                if (isVersion5) {
+                    sendToUnpolled();
+                }
             }
             groups.requireDescription("slow", "slow is OK", "it catches up in");
         });
@@ -171,7 +171,7 @@ final class SlowGroups {
                 groups.statuses().await("unpolled", GroupStatus.STALLED);
                 groups.requireDescription("unpolled", "the consumer " + unpolledId);
                 Map<Integer, Long> offsets = groups.broker().admin().offsets("unpolled", "unpolled");
-                report.note("the offsets of unpolled: " + offsets);
+                report.fault("its queues have no offset: " + offsets, offsets.size() == 2);
             });
         }
     }

@@ -381,7 +381,8 @@ public final class RowLag {
             return false;
         }
         long queuedMillis = queuedMillis(backlog.queueId());
-        return queuedMillis != UNKNOWN && backlog.waitingMillis() - queuedMillis < WAITING_MILLIS_MAX;
+        return queuedMillis != UNKNOWN
+                && Math.min(turn.queuedMillis(), activeMillis) - queuedMillis < WAITING_MILLIS_MAX;
     }
 
     private long queuedMillis(int queueId) {

@@ -18,8 +18,9 @@ public record QueueTurns(Map<String, List<Turn>> rows, Map<String, List<Worker>>
      * A queue whose first message has waited for long at a running consumer.
      *
      * @param begun whether that consumer has finished a message that it got later, and so must have begun this one
+     * @param queuedMillis for how long the message has been both the queue's first and in the hands of that consumer
      */
-    public record Turn(int queueId, boolean begun) {}
+    public record Turn(int queueId, boolean begun, long queuedMillis) {}
 
     /**
      * A consumer that has finished a message of a backlog in the last 30 s.
@@ -37,6 +38,7 @@ public record QueueTurns(Map<String, List<Turn>> rows, Map<String, List<Worker>>
             for (Turn turn : queues) {
                 out.varint(turn.queueId());
                 out.varint(turn.begun() ? 1 : 0);
+                out.varint(turn.queuedMillis());
             }
         });
         out.varint(workers.size());
@@ -53,7 +55,9 @@ public record QueueTurns(Map<String, List<Turn>> rows, Map<String, List<Worker>>
 
     static QueueTurns decode(ReportReader reader) {
         Map<String, List<Turn>> rows = reader.byName(
-                reader.count("turns"), at -> at.byQueueId(queueId -> new Turn(queueId, (at.number("turn") & 1) != 0)));
+                reader.count("turns"),
+                at -> at.byQueueId(
+                        queueId -> new Turn(queueId, (at.number("turn") & 1) != 0, at.number("queuedMillis"))));
         Map<String, List<Worker>> workers = reader.byName(reader.count("groups"), QueueTurns::readWorkers);
         return new QueueTurns(rows, workers, (reader.number("settings") & 1) != 0);
     }

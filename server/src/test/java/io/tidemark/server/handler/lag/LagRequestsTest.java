@@ -136,6 +136,7 @@ class LagRequestsTest {
 
     @Test
     void describesTheClientOfALaggingQueueAndTheQueuesWithoutAnOffset() throws Exception {
+        LaggingRow row = new LaggingRow(QueueReportBody.NONE, List.of(waiting(0, 20), waiting(1, 0)));
         QueueDetails.Client client = new QueueDetails.Client("worker@7", "10.0.0.9:5000");
         QueueDetails details = new QueueDetails(
                 false,
@@ -148,7 +149,7 @@ class LagRequestsTest {
         succeeded(broker.call(
                 RequestCode.REPORT_QUEUES,
                 new ReportQueuesRequestHeader(REPORTING, broker.currentClaim().token(), 2).toFields(),
-                new QueueReportBody(false, REPORT.topics(), REPORT.rows(), details).encode()));
+                new QueueReportBody(false, REPORT.topics(), Map.of("orders@gone", row), details).encode()));
 
         GroupLagBody gone = describe("consumerGroup=gone");
 

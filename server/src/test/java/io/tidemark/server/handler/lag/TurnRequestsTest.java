@@ -45,7 +45,7 @@ class TurnRequestsTest {
 
     private static QueueTurns turns(boolean begun, String worker, long queuedMillis, boolean resetsOnServer) {
         return new QueueTurns(
-                Map.of(ROW, List.of(new QueueTurns.Turn(0, begun))),
+                Map.of(ROW, List.of(new QueueTurns.Turn(0, begun, 50_000))),
                 Map.of("billing", List.of(new QueueTurns.Worker(worker, queuedMillis))),
                 resetsOnServer);
     }
@@ -99,6 +99,14 @@ class TurnRequestsTest {
 
         assertThat(body.summary().status()).isEqualTo(status);
         assertThat(body.positions().get(0).skipRepeats()).isEqualTo(skipRepeats);
+    }
+
+    @Test
+    void theTimeBeforeTheConsumerGotTheMessageDoesNotCount() throws Exception {
+        waiting = new Backlog(0, 40, false, false, 600_000, 600_000, 0, 0);
+
+        assertThat(describe(turns(false, "app@1", 50_000, true)).summary().status())
+                .isEqualTo(GroupStatus.OK);
     }
 
     @Test
