@@ -56,13 +56,13 @@ record LeaderKills() implements Scenario {
             for (int i = 0; i < COMMITS_BETWEEN_KILLS; i++) {
                 broker.admin().commit(side.topic(), side.group(), 0, ++offset);
             }
+            undisturbedCommands.add(time(command));
             long last = ++offset;
             commits.add(afterKill(cluster, () -> broker.admin().commit(side.topic(), side.group(), 0, last)));
             Report.requireEqual(
                     "the offset in Tidemark",
                     stage.tidemark().offsets(broker, side.topic(), side.group()),
                     Map.of(0, last));
-            undisturbedCommands.add(time(command));
             commands.add(afterKill(cluster, command));
         }
         stage.report()
@@ -71,9 +71,9 @@ record LeaderKills() implements Scenario {
         stage.report().delay("median time from a kill to a durable commit", median(commits), TARGET);
         stage.report()
                 .delay(
-                        "median delay of a command that starts at a kill",
-                        median(commands).minus(median(undisturbedCommands)),
-                        TARGET);
+                        "median time of a command that starts at a kill",
+                        median(commands),
+                        median(undisturbedCommands).plus(TARGET));
     }
 
     /** Returns the time from a kill of the leader to the end of the steps, and then restarts that node. */
