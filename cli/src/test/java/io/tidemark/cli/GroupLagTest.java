@@ -142,7 +142,7 @@ class GroupLagTest {
                         "200 messages in total",
                         "40 messages per minute",
                         "orders queue 2 (lag 20)")
-                .contains("12.5 in, 250 out. At these rates, it catches up in 1m30s.");
+                .contains("12.5 produced, 250 consumed. At these rates, it catches up in 1m30s.");
     }
 
     @Test
@@ -172,7 +172,9 @@ class GroupLagTest {
                         "- orders 0 OK 0 0s 1000 no 1000 -");
         assertThat(result.err())
                 .contains(
-                        "billing is STALLED, with a lag of 900 messages and 12m5s.",
+                        "billing is STALLED: messages wait in a queue that its consumers do not move.",
+                        "Its lag is 900 messages, and the oldest has waited for 12m5s.",
+                        "HELD is yes while a reset waits",
                         "consumer w\\u202e1 at 10.0.0.9:5000",
                         "repeats the 69 messages after it, up to offset 169",
                         "offsets reset --group billing --topic orders --queue 1 --to-offset 101");

@@ -21,22 +21,21 @@ record GroupNotes(Terminal terminal, Servers servers) {
     private static final int QUEUES_SHOWN = 8;
 
     void total(GroupLag total) {
-        String name = total.summary().group();
-        terminal.say(name + " is " + ShownStatus.of(total)
-                + total.lag()
-                        .map(messages -> ", with a lag of " + ChangePlan.count(messages, "message"))
-                        .orElse("")
-                + total.lagTime()
-                        .filter(time -> !time.isZero())
-                        .map(time -> " and " + Words.duration(time))
-                        .orElse("")
-                + "."
-                + total.consumers()
-                        .map(online -> " It has " + ChangePlan.count(online, "consumer") + " online.")
-                        .orElse(""));
+        ShownStatus status = ShownStatus.of(total);
+        terminal.say(total.summary().group() + " is " + status
+                + status.meaning().map(meaning -> ": " + meaning).orElse("") + ".");
+        total.lag()
+                .ifPresent(messages -> terminal.say("Its lag is " + ChangePlan.count(messages, "message")
+                        + total.lagTime()
+                                .filter(time -> !time.isZero())
+                                .map(time -> ", and the oldest has waited for " + Words.duration(time))
+                                .orElse("")
+                        + "."));
         total.uncommitted()
                 .ifPresent(read -> terminal.say("Of that lag, " + ChangePlan.count(read, "message")
                         + (read == 1 ? " is" : " are") + " read but not committed."));
+        total.consumers()
+                .ifPresent(online -> terminal.say("It has " + ChangePlan.count(online, "consumer") + " online."));
         total.inPerSecond().ifPresent(in -> rates(total, in));
         total.deadLetters()
                 .filter(all -> all > 0)
@@ -51,11 +50,18 @@ record GroupNotes(Terminal terminal, Servers servers) {
                 .map(time ->
                         time.toSeconds() == 0 ? "" : " At these rates, it catches up in " + Words.duration(time) + ".")
                 .orElse(behind && out <= in ? " At these rates, it does not catch up." : "");
-        terminal.say("Messages per second: " + rate(in) + " in, " + rate(out) + " out." + catchUp);
+        terminal.say("Messages per second: " + rate(in) + " produced, " + rate(out) + " consumed." + catchUp);
     }
 
     private static String rate(double perSecond) {
         return String.format(Locale.ROOT, perSecond >= 100 ? "%,.0f" : "%.1f", perSecond);
+    }
+
+    /** Explains the columns that mqadmin does not have, or names differently. */
+    void legend() {
+        terminal.say(
+                "In the table, LAG is in messages, and LAG TIME is the age of the oldest. OFFSET is the consumer offset,"
+                        + " and QUEUE END the broker offset. HELD is yes while a reset waits for the consumers.");
     }
 
     void nextStep(NextStep step) {

@@ -56,7 +56,7 @@ final class GroupsDescribeCommand implements Callable<Integer> {
             names = "--idle",
             paramLabel = "DURATION",
             converter = Durations.Converter.class,
-            description = "Only positions that have not moved for this long, such as 30m or 7d.")
+            description = "Only queues whose offsets have not moved for this long, such as 30m or 7d.")
     private @Nullable Duration idle;
 
     @Mixin
@@ -133,5 +133,8 @@ final class GroupsDescribeCommand implements Callable<Integer> {
             }
         }
         notes.queuesWithoutOffset(withoutOffset);
+        if (output.forPeople() && !selected.isEmpty()) {
+            notes.legend();
+        }
     }
 }

@@ -66,6 +66,21 @@ record ShownStatus(
                 (unknown || deadLetters || expired || abandoned) ? GroupStatus.LAGGING.severity() : 0);
     }
 
+    /** Says what a group's status means for its consumers. Empty if a cause or a doubt says it better. */
+    Optional<String> meaning() {
+        if (!toString().equals(status.name())) {
+            return Optional.empty();
+        }
+        return switch (status) {
+            case STALLED -> Optional.of("messages wait in a queue that its consumers do not move");
+            case STOPPED -> Optional.of("messages wait, and no consumer works on them");
+            case LAGGING -> Optional.of("its consumers work, but fall behind");
+            case REWOUND -> Optional.of("an offset has moved back, so its consumers get messages again");
+            case IDLE -> Optional.of("its offsets have not moved for a minute or more");
+            case OK -> Optional.empty();
+        };
+    }
+
     @Override
     public String toString() {
         if (unknown) {
