@@ -150,8 +150,12 @@ public final class HttpListener implements AutoCloseable {
         connections.add(channel);
         ChannelPipeline pipeline = channel.pipeline();
         if (tls != null) {
-            pipeline.addLast(
-                    new HttpProtocolGate(true), tls.newHandler(channel.alloc(), reason -> reject(channel, reason)));
+            HttpProtocolGate gate = new HttpProtocolGate(true);
+            pipeline.addLast(gate, tls.newHandler(channel.alloc(), reason -> {
+                if (gate.hasReceived()) {
+                    reject(channel, reason);
+                }
+            }));
         }
         pipeline.addLast(new HttpProtocolGate(false))
                 .addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, BODY_BYTES_MAX))

@@ -25,14 +25,21 @@ final class HttpProtocolGate extends ByteToMessageDecoder {
 
     private final boolean expectsTls;
     private boolean rejected;
+    private boolean hasReceived;
 
     /** @param expectsTls whether the next handler is the one for TLS */
     HttpProtocolGate(boolean expectsTls) {
         this.expectsTls = expectsTls;
     }
 
+    /** Returns whether the client has sent a byte. A TCP health check never does. */
+    boolean hasReceived() {
+        return hasReceived;
+    }
+
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        hasReceived = true;
         if (!rejected) {
             int first = in.getUnsignedByte(in.readerIndex());
             if (first != FRAME && (first != TLS_HANDSHAKE || expectsTls)) {
