@@ -48,10 +48,16 @@ check_accounts() {
 }
 
 check_staged_settings() {
+    local staged_accounts=()
     systemctl is-active --quiet "$unit" || return 0
     # Only before a restart, because --check reads the installed keys, which a run may be meant to repair. 0.6.0 has no --check.
     ((upgrade)) || { [[ $package -ef /opt/tidemark-$version ]] && ! cmp -s "$conf" "$conf.tidemark-new"; } || return 0
-    "$package/bin/server" --check "$conf.tidemark-new" >/dev/null || refuse "$node would not start again. Correct $conf, or $here/$node.conf."
+    # The installed accounts are about to be replaced, and may have been deleted for that.
+    if grep -qE '^\s*accountsPath\s*=\s*/etc/tidemark/accounts\.conf\s*$' "$conf.tidemark-new"; then
+        staged_accounts=(TIDEMARK_ACCOUNTS_PATH=/etc/tidemark/accounts.conf.tidemark-new)
+    fi
+    env "${staged_accounts[@]}" "$package/bin/server" --check "$conf.tidemark-new" >/dev/null ||
+        refuse "$node would not start again. Correct $conf, or $here/$node.conf."
 }
 
 # A single node has no majority to keep.

@@ -1,18 +1,16 @@
 package io.tidemark.server;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.storage.StorageClasses;
 import io.tidemark.raft.thread.Threads;
-import io.tidemark.server.settings.ServerSettings;
-import io.tidemark.server.settings.SettingsException;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The entry point of a node: {@value CommandLine#USAGE}. {@link NodeExitCode} lists the exit codes. */
@@ -32,16 +30,20 @@ public final class Main {
             System.out.println("tidemark " + BuildVersion.CURRENT);
             return;
         } else if (arguments.length == 2 && arguments[0].equals("--check")) {
-            try {
-                ServerSettings.load(Optional.of(Path.of(arguments[1])), System.getenv(), Map.of(), false);
-                return;
-            } catch (SettingsException e) {
-                System.err.println(e.getMessage());
-                System.exit(NodeExitCode.BAD_SETTINGS.code());
-            }
+            System.exit(check(Path.of(arguments[1])));
         }
         Threads.create("storage-classes", StorageClasses::initialize).start();
         exit(new ReplicatedStoreFactory(), arguments);
+    }
+
+    /** Prints what would stop a start, and returns the exit code. */
+    private static int check(Path file) {
+        ((LoggerContext) LoggerFactory.getILoggerFactory())
+                .getLogger(Logger.ROOT_LOGGER_NAME)
+                .setLevel(Level.WARN);
+        List<String> problems = StartCheck.problems(file, System.getenv());
+        problems.forEach(System.err::println);
+        return problems.isEmpty() ? 0 : NodeExitCode.BAD_SETTINGS.code();
     }
 
     /** Runs a node with a store from this factory, then exits the process. */

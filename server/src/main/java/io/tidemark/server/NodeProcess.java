@@ -205,7 +205,7 @@ final class NodeProcess {
         }
     }
 
-    private static AccessControl access(ServerSettings settings, Troubles troubles) throws SettingsException {
+    static AccessControl access(ServerSettings settings, Troubles troubles) throws SettingsException {
         if (settings.accounts().isEmpty()) {
             return AccessControl.open();
         }

@@ -57,6 +57,19 @@ public final class ListenAddress {
         return new BindAddress(address.getHostAddress(), configured.port());
     }
 
+    /** Fails unless the address belongs to this host now. Does not wait, and leaves the port alone. */
+    public void requireLocal() throws IOException {
+        try {
+            local();
+        } catch (BindException e) {
+            throw cannotListen(e);
+        }
+    }
+
+    private IOException cannotListen(BindException cause) {
+        return new IOException("cannot listen on raftAddress=" + configured + ": " + cause.getMessage(), cause);
+    }
+
     private InetAddress awaitLocal(Troubles troubles) throws IOException, StartCancelledException {
         long deadline = System.nanoTime() + WAIT_MAX.toNanos();
         while (true) {
@@ -64,7 +77,7 @@ public final class ListenAddress {
                 return local();
             } catch (BindException e) {
                 if (PeerNames.isLiteral(configured.host()) || System.nanoTime() - deadline >= 0) {
-                    throw new IOException("cannot listen on raftAddress=" + configured + ": " + e.getMessage(), e);
+                    throw cannotListen(e);
                 }
                 String line = "waiting: to open the Raft port, " + e.getMessage();
                 if (!troubles.isReported(SUBJECT)) {

@@ -138,21 +138,34 @@ public record DataDirectory(Path root, Path logPath) {
         if (logIsInside()) {
             return;
         }
-        Path link = logPath.resolve("owner");
-        Path owner;
+        Path link = ownerLink();
         try {
             if (!Files.isSymbolicLink(link)) {
                 DurableFiles.createDirectories(logPath);
                 Files.createSymbolicLink(link, root); // fails if another node created the link first
                 DurableFiles.syncDirectory(logPath);
             }
-            owner = Files.readSymbolicLink(link);
         } catch (IOException e) {
             throw new DirectoryFailedException("create or read", link, e);
         }
-        if (!owner.equals(root)) {
-            throw new DirectoryInUseException(link, owner);
+        requireOwnLog();
+    }
+
+    /** Fails if another root has claimed the logPath. Changes nothing. */
+    public void requireOwnLog() throws DirectoryInUseException, DirectoryFailedException {
+        Path link = ownerLink();
+        try {
+            Path owner = logIsInside() || !Files.isSymbolicLink(link) ? root : Files.readSymbolicLink(link);
+            if (!owner.equals(root)) {
+                throw new DirectoryInUseException(link, owner);
+            }
+        } catch (IOException e) {
+            throw new DirectoryFailedException("create or read", link, e);
         }
+    }
+
+    private Path ownerLink() {
+        return logPath.resolve("owner");
     }
 
     /** Creates the directories that JRaft expects to exist. */
