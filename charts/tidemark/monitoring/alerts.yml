@@ -309,12 +309,15 @@ groups:
 
       - alert: TidemarkBrokerUnprotected
         # The cause is no label, so that a changing cause does not restart the wait. The wait covers a planned restart.
+        # bad-setting: a plug-in with an invalid or misspelt tidemarkMode observes, but that is no pilot.
         # no-reports: all of the broker's plug-ins are too old to report, as after an upgrade of only the nodes.
         expr: >-
           max by (job, namespace, broker) (
           tidemark_broker_protected and on (job, namespace, instance) tidemark_ready == 1
           unless on (job, namespace, instance, broker) (
-          tidemark_broker_observing == 1 or tidemark_broker_verdict{kind="no-reports"})) == 0
+          (tidemark_broker_observing == 1
+          unless on (job, namespace, instance, broker) tidemark_broker_verdict{kind="bad-setting"})
+          or tidemark_broker_verdict{kind="no-reports"})) == 0
           or on (job, namespace, broker) tidemark:held_broker_alerts{alertname="TidemarkBrokerUnprotected"}
         for: 10m
         labels:

@@ -313,6 +313,33 @@ tests:
         eval_time: 14m
         exp_alerts: []
 
+  - name: a broker that observes because of an invalid mode is no pilot
+    interval: 1m
+    input_series:
+      - series: 'tidemark_ready{job="tidemark", instance="n1"}'
+        values: '1x14'
+      - series: 'tidemark_broker_protected{job="tidemark", instance="n1", broker="invalid-mode"}'
+        values: '0x14'
+      - series: 'tidemark_broker_observing{job="tidemark", instance="n1", broker="invalid-mode"}'
+        values: '1x14'
+      - series: 'tidemark_broker_verdict{job="tidemark", instance="n1", broker="invalid-mode", verdict="UNPROTECTED", kind="bad-setting"}'
+        values: '1x14'
+      - series: 'tidemark_broker_protected{job="tidemark", instance="n1", broker="pilot"}'
+        values: '0x14'
+      - series: 'tidemark_broker_observing{job="tidemark", instance="n1", broker="pilot"}'
+        values: '1x14'
+      - series: 'tidemark_broker_verdict{job="tidemark", instance="n1", broker="pilot", verdict="UNPROTECTED", kind="observing"}'
+        values: '1x14'
+    alert_rule_test:
+      - alertname: TidemarkBrokerUnprotected
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, broker: invalid-mode}
+            exp_annotations:
+              summary: 'The next failover of broker invalid-mode may not be protected by tidemark'
+              description: '"tidemark brokers check" names the member, the cause and the remedy.'
+              runbook: docs/operating/alerts.md#tidemarkbrokerunprotected
+
   - name: a notice fires for an hour, and the notice of a node that is cut off does not fire
     interval: 1m
     input_series:
