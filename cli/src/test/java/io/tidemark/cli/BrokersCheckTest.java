@@ -79,17 +79,39 @@ class BrokersCheckTest {
         assertThat(text.out().replaceAll("\\s+", " "))
                 .containsSubsequence(
                         "b: PROTECTED, with 3 things to fix",
-                        "4 with it, plus currently 550 that pull consumers have not committed, not counting the things to fix",
                         "To fix: =Late. 1,002 groups: a, b\\u001b and 1,000 more.",
                         "Remedy: Commit.",
                         "To fix: POP. On m:1, s:1.",
-                        "Remedy: Unset.");
+                        "Remedy: Unset.",
+                        "4 with it, plus currently 550 that pull consumers have not committed, not counting the things to fix");
         assertThat(command("check -o csv").out())
                 .contains(",memberVerdict,uncoveredKinds,uncoveredRepeats,uncovered,wouldBeProtected,")
                 .contains(",PROTECTED,late-commits; pop-records,,\"'=Late. 1,002 groups: a, b\\u001b and")
                 .endsWith("Remedy: Commit. | POP. On m:1, s:1. Remedy: Unset.\",true,,,,,\n");
         byte[] json = ("{\"brokers\":" + command("check -o json").out() + "}").getBytes(UTF_8);
         assertThat(VerdictListBody.decode(json).brokers().get(0).uncovered()).isEqualTo(uncovered);
+    }
+
+    @Test
+    void theEffectOnConsumersComesFirstAndALegendLast() {
+        responds(broker(Verdict.UNPROTECTED, "reporting", 0));
+        assertThat(command("check").out().lines().toList())
+                .startsWith(
+                        "b: UNPROTECTED", "  A failover now could make consumers repeat messages, as without Tidemark.")
+                .anyMatch(line -> line.startsWith("BEHIND  how long"));
+        responds(broker(Verdict.UNKNOWN, "vanished", 0));
+        assertThat(command("check").out()).containsSubsequence("not known whether consumers", "To fix: Cause.");
+    }
+
+    @Test
+    void aBrokerThatWasRejectedFromTheStartHasItsCause() {
+        node.serves(RequestCode.CHECK_BROKERS, request -> """
+                {"brokers":[],"rejections":[{"address":"h","broker":"b","cause":"Wrong key.","remedy":"Fix."}]}""".getBytes(UTF_8));
+        for (String words : List.of("check", "check b")) {
+            assertThat(command(words).err()).contains("Wrong key.", "Fix.");
+            assertThat(command(words).exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        }
+        assertThat(command("check c").err()).doesNotContain("Wrong key.");
     }
 
     @Test

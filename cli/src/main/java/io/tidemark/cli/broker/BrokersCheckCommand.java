@@ -14,6 +14,7 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.protocol.verdict.Rejection;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.report.BrokerState;
 import io.tidemark.core.report.BrokerSummary;
@@ -89,14 +90,18 @@ final class BrokersCheckCommand implements Callable<Integer> {
     private int print(Site site) throws IOException, CommandFailedException {
         List<BrokerCheck> brokers = site.checksOf(name);
         if (output.forPeople()) {
-            new ReportText(terminal, output, site.report()).printChecks(name);
+            new CheckText(terminal, output, site).print(name);
         } else {
             VerdictRows.print(terminal, output, brokers);
         }
         if (brokers.isEmpty()) {
             throw name == null
                     ? new CommandFailedException(
-                            ExitCode.NOT_FOUND, site.report().conclusion())
+                            ExitCode.NOT_FOUND,
+                            site.rejections().stream()
+                                    .findFirst()
+                                    .map(first -> "no broker has reached Tidemark. " + explain(first))
+                                    .orElse(site.report().conclusion()))
                     : notFound(name, site);
         }
         if (allowObserving && areProtected(brokers) && output.forPeople()) {
@@ -106,15 +111,23 @@ final class BrokersCheckCommand implements Callable<Integer> {
     }
 
     static CommandFailedException notFound(String name, Site site) {
-        String hint = NearestName.likely(
-                        name,
-                        site.report().brokers().stream()
-                                .map(BrokerSummary::broker)
-                                .toList())
-                .map(meant -> "Did you mean " + meant + "?")
+        String hint = site.rejections().stream()
+                .filter(rejection -> rejection.broker().equals(name))
+                .findFirst()
+                .map(BrokersCheckCommand::explain)
+                .or(() -> NearestName.likely(
+                                name,
+                                site.report().brokers().stream()
+                                        .map(BrokerSummary::broker)
+                                        .toList())
+                        .map(meant -> "Did you mean " + meant + "?"))
                 .orElse(
                         "'tidemark brokers check' shows the brokers. If 'mqadmin updateBrokerConfig' came between the installation and the restart, it has erased the settings; install again.");
         return new CommandFailedException(ExitCode.NOT_FOUND, "there is no broker " + name + ". " + hint);
+    }
+
+    private static String explain(Rejection rejection) {
+        return rejection.cause() + " They are for " + rejection.broker() + ". " + rejection.remedy();
     }
 
     /**

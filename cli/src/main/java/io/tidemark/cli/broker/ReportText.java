@@ -1,6 +1,5 @@
 package io.tidemark.cli.broker;
 
-import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
@@ -14,51 +13,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Prints the parts of a node's report for people. */
 record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
     private static final int FAILOVERS_SHOWN = 10;
-
-    /** Prints the state, figures, fixes and members of one broker, or of all for null. */
-    void printChecks(@Nullable String name) throws IOException {
-        String gap = "";
-        for (BrokerSummary broker : report.brokers()) {
-            if (name == null || broker.broker().equals(name)) {
-                terminal.out()
-                        .println(gap + new FreeText(broker.broker()) + ": "
-                                + terminal.coloured(broker.state().word())
-                                + (broker.caveat().isEmpty() ? "" : ", " + broker.caveat()));
-                broker.sentences().forEach(sentence -> terminal.paragraph(2, sentence));
-                report.fixes().stream()
-                        .filter(fix -> fix.broker().equals(broker.broker()))
-                        .forEach(fix -> print("To fix", fix));
-                printMembers(broker);
-                gap = System.lineSeparator();
-            }
-        }
-    }
-
-    private void printMembers(BrokerSummary broker) throws IOException {
-        if (broker.members().isEmpty()) {
-            return;
-        }
-        terminal.out().println();
-        try (RowPrinter rows = output.rows(
-                terminal,
-                List.of("role", "address", "state", "mode", "pluginVersion", "rocketMqVersion", "behindMillis"))) {
-            for (BrokerSummary.Replica member : broker.members()) {
-                rows.row(
-                        member.role(),
-                        member.address(),
-                        member.state().word(),
-                        member.mode(),
-                        member.pluginVersion(),
-                        member.rocketMqVersion(),
-                        member.behindMillis() < 0 ? null : (Long) member.behindMillis());
-            }
-        }
-    }
 
     /** Prints each broker's state and master, and all fixes. */
     void printList(List<BrokerStatus> claims) throws IOException {
@@ -130,7 +88,7 @@ record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
                 broker.periodMillis());
     }
 
-    private void print(String label, Fix fix) {
+    void print(String label, Fix fix) {
         terminal.paragraph(2, label + ": " + fix.problem());
         if (!fix.remedy().isEmpty()) {
             terminal.paragraph(4, "Remedy: " + fix.remedy());

@@ -7,6 +7,7 @@ import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.protocol.verdict.Rejection;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
 import io.tidemark.core.report.BrokerEvent;
 import io.tidemark.core.report.BrokerFacts;
@@ -16,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A node's verdicts, and its report on them. */
-public record Site(List<BrokerCheck> checks, SiteReport report) {
+/** A node's verdicts, its report on them, and the brokers whose requests it rejects. */
+public record Site(List<BrokerCheck> checks, SiteReport report, List<Rejection> rejections) {
     /** Reads both. A node before 0.6.0 serves no report, so it is then computed here. */
     public static Site read(TidemarkClient client, boolean withFailovers) throws TidemarkException {
         byte[] body = client.reportOnBrokers(withFailovers);
@@ -26,7 +27,8 @@ public record Site(List<BrokerCheck> checks, SiteReport report) {
                 checks,
                 SiteReport.decode(body)
                         .orElseGet(() -> reportOn(
-                                checks, withFailovers ? failovers(client, checks) : SiteReport.Failovers.UNREAD)));
+                                checks, withFailovers ? failovers(client, checks) : SiteReport.Failovers.UNREAD)),
+                Rejection.decode(body));
     }
 
     /** Returns the report, which is empty if the node is too old to have verdicts. */

@@ -5,6 +5,7 @@ import io.tidemark.core.protocol.RequestSigner;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** An account with its signing secrets, permissions and limits. */
 public final class Account {
@@ -14,22 +15,25 @@ public final class Account {
 
     private final String name;
     private final List<RequestSigner> signers;
+    private final List<RequestSigner> previousSigners;
     private final List<Grant> grants;
     private final List<NamePattern> brokers;
     private final Map<AccountLimit, Integer> limits;
 
     /**
-     * @param signers one signer per accepted secret, including the previous secret during rotation; empty for the
-     *     anonymous account
+     * @param signers one signer per spelling of the current secret; empty for the anonymous account
+     * @param previousSigners the same for the previous secret, during a rotation
      */
     Account(
             String name,
             List<RequestSigner> signers,
+            List<RequestSigner> previousSigners,
             List<Grant> grants,
             List<NamePattern> brokers,
             Map<AccountLimit, Integer> limits) {
         this.name = name;
-        this.signers = List.copyOf(signers);
+        this.signers = Stream.concat(signers.stream(), previousSigners.stream()).toList();
+        this.previousSigners = List.copyOf(previousSigners);
         this.grants = List.copyOf(grants);
         this.brokers = List.copyOf(brokers);
         this.limits = Map.copyOf(limits);
@@ -50,6 +54,11 @@ public final class Account {
             }
         }
         return false;
+    }
+
+    /** Returns whether a request was signed with the secret that a rotation is about to end. */
+    public boolean hasSignedWithPrevious(RemotingCommand request) {
+        return previousSigners.stream().anyMatch(signer -> signer.hasSigned(request));
     }
 
     /**

@@ -16,7 +16,7 @@ public final class Accounts {
 
     /** A dummy account for unknown names, so that rejecting them takes as long as rejecting a wrong signature. */
     private static final Account NOBODY =
-            new Account("", List.of(new RequestSigner("nobody knows it")), List.of(), List.of(), Map.of());
+            new Account("", List.of(new RequestSigner("nobody knows it")), List.of(), List.of(), List.of(), Map.of());
 
     private final Map<String, Account> byName;
     private final List<String> warnings;

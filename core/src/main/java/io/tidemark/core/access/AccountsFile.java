@@ -67,6 +67,7 @@ final class AccountsFile {
     private record Found(
             int firstLine,
             List<String> secrets,
+            List<String> previousSecrets,
             List<Grant> grants,
             List<NamePattern> brokers,
             Map<AccountLimit, Integer> limits) {}
@@ -108,6 +109,10 @@ final class AccountsFile {
                 new Account(
                         name,
                         found.secrets().stream().map(RequestSigner::new).toList(),
+                        found.previousSecrets().stream()
+                                .filter(secret -> !found.secrets().contains(secret))
+                                .map(RequestSigner::new)
+                                .toList(),
                         found.grants(),
                         found.brokers(),
                         found.limits())));
@@ -180,6 +185,7 @@ final class AccountsFile {
                         new ArrayList<>(),
                         new ArrayList<>(),
                         new ArrayList<>(),
+                        new ArrayList<>(),
                         new EnumMap<>(AccountLimit.class)));
     }
 
@@ -193,15 +199,16 @@ final class AccountsFile {
                     name + '.' + what + ", expected 16 or more printable ASCII characters without spaces; generate a "
                             + "secret with: openssl rand -base64 24");
         } else {
-            account.secrets().add(secret);
-            Quotes.inside(secret).ifPresent(inside -> readQuotedSecret(line, name + '.' + what, inside, account));
+            List<String> secrets = what.equals(SECRET_KEY) ? account.secrets() : account.previousSecrets();
+            secrets.add(secret);
+            Quotes.inside(secret).ifPresent(inside -> readQuotedSecret(line, name + '.' + what, inside, secrets));
         }
     }
 
     /** Accepts both spellings: the author most likely meant the text inside, but clients may sign with the quotes. */
-    private void readQuotedSecret(int line, String key, String inside, Found account) {
+    private void readQuotedSecret(int line, String key, String inside, List<String> secrets) {
         if (SECRET.matcher(inside).matches()) {
-            account.secrets().add(inside);
+            secrets.add(inside);
             warn(
                     line,
                     key + " is in quotes, so the secret is accepted with and without them; remove the quotes once no"

@@ -65,7 +65,7 @@ public record BrokerSummary(
             sentences.add(
                     state == BrokerState.PROTECTED
                             ? verdict.cause()
-                            : "It is not protected yet, but would be with tidemarkMode=full on each replica.");
+                            : "Consumers are served as without Tidemark. The broker is not protected yet, but would be with tidemarkMode=full on each replica.");
         }
         if (stake != null && restarted != null) {
             sentences.add("In the last " + Words.duration(stake.periodMillis()) + ", a " + verdict.judgedBy()

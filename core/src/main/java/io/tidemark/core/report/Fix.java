@@ -52,7 +52,7 @@ public record Fix(String broker, Urgency urgency, String kind, String problem, S
                     broker,
                     Urgency.WARNING,
                     "not-storable",
-                    "Tidemark cannot store or protect some positions"
+                    "Tidemark cannot store or protect some offsets"
                             + (verdict.skippedGroups().isEmpty()
                                     ? "."
                                     : " of " + Words.some(verdict.skippedGroups()) + "."),
@@ -73,9 +73,9 @@ public record Fix(String broker, Urgency urgency, String kind, String problem, S
                     broker,
                     Urgency.ADVICE,
                     NO_SPARE,
-                    "Tidemark itself has no spare: with " + Words.count(facts.voters(), "voting node")
+                    "Tidemark itself has no spare: with " + Words.count(facts.voters(), "node")
                             + ", the failure of one ends the protection.",
-                    "Grow the cluster to three nodes."));
+                    "Grow Tidemark to three nodes."));
         }
         return fixes;
     }

@@ -24,6 +24,8 @@ public final class AccessControl {
     /** Null if there is no accounts file. */
     private final @Nullable WatchedAccounts accounts;
 
+    private final Rejections rejections = new Rejections();
+
     private AccessControl(@Nullable WatchedAccounts accounts) {
         this.accounts = accounts;
     }
@@ -47,6 +49,19 @@ public final class AccessControl {
         if (accounts != null) {
             accounts.refresh();
         }
+    }
+
+    public Rejections rejections() {
+        return rejections;
+    }
+
+    /** Returns whether an authenticated caller has signed a request with its account's previous secret. */
+    public boolean usesPreviousSecret(Caller caller, RemotingCommand request) {
+        return accounts != null
+                && accounts.current()
+                        .find(caller.account())
+                        .filter(account -> account.hasSignedWithPrevious(request))
+                        .isPresent();
     }
 
     /** Returns whether unauthenticated clients are served at all. */

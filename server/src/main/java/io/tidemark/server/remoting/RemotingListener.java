@@ -92,7 +92,7 @@ public final class RemotingListener implements AutoCloseable {
         this.access = access;
         this.audit = new AuditLog(store);
         BrokerNames brokers = new BrokerNames(brokerName);
-        this.members = new BrokerMembers(store, brokers);
+        this.members = new BrokerMembers(store, brokers, access.rejections());
         this.router = new RequestRouter(
                 RequestHandlers.of(store, lag, members, brokers, clientAddress, scans, access, observer::backedUp),
                 access,
@@ -251,7 +251,7 @@ public final class RemotingListener implements AutoCloseable {
         connections.add(channel);
         channel.pipeline()
                 .addLast(new IdleStateHandler(0, 0, settings.connectionIdle().toMillis(), TimeUnit.MILLISECONDS))
-                .addLast(new TlsGate(tls, tlsLog))
+                .addLast(new TlsGate(tls, tlsLog, access.rejections()))
                 .addLast(new RemotingFrameDecoder(
                         settings.frameBytesMax(),
                         settings.connectionIdle().toNanos(),

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.tidemark.server.access.Caller;
+import io.tidemark.server.access.Rejections;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -23,12 +25,14 @@ final class TlsGate extends ByteToMessageDecoder {
     private final @Nullable ServerTls tls;
 
     private final RateLimitedLog rejectionLog;
+    private final Rejections rejections;
     private boolean rejected;
 
     /** Closes a connection that sends nothing. Scheduled only if TLS is enforced. */
     private @Nullable Future<?> handshakeTimeout;
 
-    TlsGate(@Nullable ServerTls tls, RateLimitedLog rejectionLog) {
+    TlsGate(@Nullable ServerTls tls, RateLimitedLog rejectionLog, Rejections rejections) {
+        this.rejections = rejections;
         this.tls = tls;
         this.rejectionLog = rejectionLog;
     }
@@ -62,13 +66,18 @@ final class TlsGate extends ByteToMessageDecoder {
             return;
         }
         boolean encrypted = in.getUnsignedByte(in.readerIndex()) == HANDSHAKE_RECORD;
+        Caller client = Caller.at(context.channel().remoteAddress());
         // Netty passes the buffered bytes to the next handler when this one is removed.
         if (encrypted && tls != null) {
-            context.pipeline().replace(this, null, tls.newHandler(context.alloc(), reason -> reject(context, reason)));
+            context.pipeline().replace(this, null, tls.newHandler(context.alloc(), reason -> {
+                rejections.add(client, Rejections.Reason.TLS_FAILED);
+                reject(context, reason);
+            }));
         } else if (!encrypted && (tls == null || !tls.enforced())) {
             context.pipeline().remove(this);
         } else {
             rejected = true;
+            rejections.add(client, encrypted ? Rejections.Reason.TLS_DISABLED : Rejections.Reason.TLS_REQUIRED);
             in.skipBytes(in.readableBytes());
             reject(
                     context,

@@ -97,6 +97,7 @@ public final class RequestRouter {
             }
         } catch (NoPermissionException e) {
             audit.rejected(served, e.caller(), e.remark());
+            access.rejections().add(request, e);
             exchange.fail(ErrorKind.NO_PERMISSION, e.remark());
         } catch (RuntimeException e) {
             fail(route, exchange, e);

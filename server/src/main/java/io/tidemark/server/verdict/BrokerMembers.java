@@ -9,11 +9,13 @@ import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Rejection;
 import io.tidemark.core.protocol.verdict.Verdicts;
 import io.tidemark.core.report.BrokerFacts;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.StoreStatus;
+import io.tidemark.server.access.Rejections;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerStates;
 import java.nio.ByteBuffer;
@@ -62,6 +64,7 @@ public final class BrokerMembers {
     private final OffsetStore store;
 
     private final BrokerNames names;
+    private final Rejections rejections;
     private final LongSupplier monotonicMillis;
 
     /** Null until {@link #start}. */
@@ -78,11 +81,21 @@ public final class BrokerMembers {
     /** Invariant: the sum over {@link #rosters}. */
     private long bytes;
 
+    /** Creates an instance that knows of no rejected client. */
     public BrokerMembers(OffsetStore store, BrokerNames names) {
-        this(store, names, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        this(store, names, new Rejections());
+    }
+
+    public BrokerMembers(OffsetStore store, BrokerNames names, Rejections rejections) {
+        this(store, names, rejections, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
     BrokerMembers(OffsetStore store, BrokerNames names, LongSupplier monotonicMillis) {
+        this(store, names, new Rejections(), monotonicMillis);
+    }
+
+    private BrokerMembers(OffsetStore store, BrokerNames names, Rejections rejections, LongSupplier monotonicMillis) {
+        this.rejections = rejections;
         this.store = store;
         this.restoredMillis = monotonicMillis.getAsLong();
         this.names = names;
@@ -180,17 +193,25 @@ public final class BrokerMembers {
         int voters = (int) store.status().members().stream()
                 .filter(StoreStatus.Member::voter)
                 .count();
+        List<Rejection> rejected = rejections.lasting();
         List<BrokerCheck> notCovered;
         synchronized (this) {
             expire();
             brokers.addAll(rosters.keySet());
             notCovered = neighbourhood.notCovered(
-                    brokers.stream().map(names::told).collect(Collectors.toSet()), expiredAtMillis);
+                    brokers.stream().map(names::told).collect(Collectors.toSet()), rejected, expiredAtMillis);
         }
         return Stream.concat(
-                        brokers.stream().map(broker -> factsOf(broker, claimed.get(broker), voters)),
+                        brokers.stream().map(broker -> factsOf(broker, claimed.get(broker), rejected, voters)),
                         notCovered.stream().map(BrokerFacts::new))
                 .sorted(Comparator.comparing(facts -> facts.check().verdict().broker()))
+                .toList();
+    }
+
+    /** Returns the rejected clients that name a broker. One whose replicas have all been rejected from the start has no verdict. */
+    public List<Rejection> rejections() {
+        return rejections.lasting().stream()
+                .filter(rejection -> !rejection.broker().isEmpty())
                 .toList();
     }
 
@@ -209,7 +230,8 @@ public final class BrokerMembers {
         restoredMillis = monotonicMillis.getAsLong();
     }
 
-    private synchronized BrokerFacts factsOf(String broker, BrokerListBody.@Nullable Broker claim, int voters) {
+    private synchronized BrokerFacts factsOf(
+            String broker, BrokerListBody.@Nullable Broker claim, List<Rejection> rejected, int voters) {
         Roster roster = rosters.getOrDefault(broker, new Roster());
         long before = roster.bytes();
         BrokerCheck check = roster.check(
@@ -217,6 +239,7 @@ public final class BrokerMembers {
                 claim == null
                         ? null
                         : new Verdicts.Claim(claim.token(), claim.owner(), claim.attached(), claim.observing()),
+                rejected,
                 monotonicMillis.getAsLong());
         bytes += roster.bytes() - before;
         return stakes.getOrDefault(broker, Stakes.NONE)

@@ -2,6 +2,7 @@ package io.tidemark.server.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Rejection;
 import io.tidemark.core.protocol.verdict.Verdicts;
 import java.util.HashMap;
 import java.util.List;
@@ -75,11 +76,11 @@ final class Neighbourhood {
     }
 
     /** Returns the checks of the brokers that are neither known to have the plug-in nor retired. */
-    List<BrokerCheck> notCovered(Set<String> covered, long nowMillis) {
+    List<BrokerCheck> notCovered(Set<String> covered, List<Rejection> rejections, long nowMillis) {
         return brokers.entrySet().stream()
                 .filter(broker -> !broker.getValue().isRetired && !covered.contains(broker.getKey()))
-                .map(broker ->
-                        Verdicts.notCovered(broker.getKey(), nowMillis >= broker.getValue().besideFullModeMillis))
+                .map(broker -> Verdicts.notCovered(
+                        broker.getKey(), nowMillis >= broker.getValue().besideFullModeMillis, rejections))
                 .map(verdict -> new BrokerCheck(verdict, List.of()))
                 .toList();
     }

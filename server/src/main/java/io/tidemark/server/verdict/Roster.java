@@ -4,6 +4,7 @@ import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Coverage;
 import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Rejection;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.Verdicts;
 import java.util.LinkedHashMap;
@@ -24,6 +25,9 @@ final class Roster {
 
     /** A restarted member has a table as old as its downtime until its first copy, which would dominate a week's figures. */
     private static final long CATCH_UP_MILLIS = 30_000;
+
+    /** How long a slave may take to connect, cut its log back and catch up, before that counts as a fault. */
+    private static final long REJOIN_MILLIS = 30_000;
 
     /** By address, in the order of their first reports. */
     private final Map<String, Seat> seats = new LinkedHashMap<>();
@@ -46,6 +50,9 @@ final class Roster {
 
         /** The first replication connection of this process. A restart of the master ends it. */
         String firstLink = "";
+
+        /** Until when it may still be joining its master; a time in the past once it has. */
+        long rejoinsUntilMillis;
 
         Seat(MemberReport report, long nowMillis) {
             this.report = report;
@@ -94,6 +101,9 @@ final class Roster {
         if (seats.values().stream().noneMatch(each -> each.isFresh(nowMillis))) {
             listeningSinceMillis = nowMillis;
         }
+        boolean hasChanged = seat == null
+                || seat.report.session() != report.session()
+                || !seat.report.forecast().role().equals(report.forecast().role());
         if (seat == null) {
             seat = new Seat(report, nowMillis);
             seats.put(report.address(), seat);
@@ -108,7 +118,22 @@ final class Roster {
         seat.report = report;
         seat.receivedMillis = nowMillis;
         seat.bytes = bytes;
+        trackRejoin(seat, hasChanged, nowMillis);
         return true;
+    }
+
+    /** @param hasChanged whether the seat's report is the first of a process or a role */
+    private void trackRejoin(Seat seat, boolean hasChanged, long nowMillis) {
+        MemberReport.Forecast forecast = seat.report.forecast();
+        if (hasChanged) {
+            (forecast.role().endsWith("master") ? seats.values() : List.of(seat))
+                    .forEach(each -> each.rejoinsUntilMillis = nowMillis + REJOIN_MILLIS);
+        }
+        boolean isReady =
+                forecast.outcome() == Verdict.PROTECTED || forecast.kind().equals("observing");
+        if (isReady && !seat.report.link().isEmpty()) {
+            seat.rejoinsUntilMillis = nowMillis;
+        }
     }
 
     /** Whether a report that has just been added is its member's latest, and shows its usual state. */
@@ -164,22 +189,24 @@ final class Roster {
         return seats.values().stream().mapToLong(seat -> seat.bytes).sum();
     }
 
-    BrokerCheck check(String broker, Verdicts.@Nullable Claim claim, long nowMillis) {
+    BrokerCheck check(String broker, Verdicts.@Nullable Claim claim, List<Rejection> rejections, long nowMillis) {
         dropReplaced(nowMillis);
         List<Verdicts.Heard> reports = seats.values().stream()
                 .map(seat -> new Verdicts.Heard(
                         retiredAtMillis.isPresent()
                                 ? seat.report.withoutPeersLostFor(seat.receivedMillis - retiredAtMillis.getAsLong())
                                 : seat.report,
-                        nowMillis - seat.receivedMillis))
+                        nowMillis - seat.receivedMillis,
+                        nowMillis < seat.rejoinsUntilMillis))
                 .toList();
         long settleMillis = seats.size() == 1 ? ALONE_SETTLE_MILLIS : Verdicts.FRESH_MILLIS;
         boolean settled = nowMillis - listeningSinceMillis >= settleMillis;
         boolean awaitsMaster = claim == null
                 && !seats.isEmpty()
                 && seats.values().stream().allMatch(seat -> seat.observesItsFirstMaster(nowMillis));
-        BrokerVerdict verdict =
-                awaitsMaster ? Verdicts.awaitingMaster(broker, reports) : Verdicts.of(broker, claim, reports, settled);
+        BrokerVerdict verdict = awaitsMaster
+                ? Verdicts.awaitingMaster(broker, reports)
+                : Verdicts.of(broker, claim, reports, rejections, settled);
         return new BrokerCheck(
                 verdict,
                 Coverage.of(reports),

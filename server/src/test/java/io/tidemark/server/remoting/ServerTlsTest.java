@@ -13,6 +13,7 @@ import io.tidemark.core.tls.TlsFiles;
 import io.tidemark.failover.wire.CertificateAuthority;
 import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.server.access.Rejections;
 import io.tidemark.server.settings.ListenSettings;
 import io.tidemark.server.settings.TlsSettings;
 import java.io.ByteArrayOutputStream;
@@ -105,7 +106,7 @@ class ServerTlsTest {
     @Test
     void clientThatStartsNoHandshakeIsDisconnected() throws Exception {
         RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(ServerTlsTest.class));
-        EmbeddedChannel silent = new EmbeddedChannel(new TlsGate(load(), log));
+        EmbeddedChannel silent = new EmbeddedChannel(new TlsGate(load(), log, new Rejections()));
 
         silent.advanceTimeBy(9, TimeUnit.SECONDS);
         silent.runScheduledPendingTasks();

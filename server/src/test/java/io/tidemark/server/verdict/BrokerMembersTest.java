@@ -154,6 +154,30 @@ class BrokerMembersTest {
     }
 
     @Test
+    void aReturningSlaveIsUnprotectedOnlyIfItsLogStaysAnotherOne() {
+        reportOtherLog(2);
+        assertThat(second.verdicts().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
+        assertThat(kind()).isEqualTo("rejoining");
+
+        IntStream.range(0, 10).forEach(i -> reportOtherLog(2));
+        assertThat(second.verdicts().get(0).verdict()).isEqualTo(Verdict.UNPROTECTED);
+        assertThat(kind()).isEqualTo("other-log");
+    }
+
+    @Test
+    void aSlaveThatHasCaughtUpIsJudgedAtOnce() {
+        first.report("", reports.slave("s:1", 2, false));
+        reportOtherLog(2);
+        assertThat(kind()).isEqualTo("other-log");
+    }
+
+    private void reportOtherLog(long session) {
+        nowMillis += 3_000;
+        first.report("", reports.master(TOKEN, new Peer("s:1", true, 60_000)));
+        first.report("", reports.unprotectedSlave("s:1", session, "other-log"));
+    }
+
+    @Test
     void membersAndMemoryAreBoundedAndReleased() {
         assertThat(IntStream.range(0, 20)
                         .filter(i -> first.report("b", reports.slave("s:" + i, 1, false)))

@@ -24,10 +24,29 @@ public final class MemberReports {
         return report(address, session, stopping, 0);
     }
 
+    /** Returns the report of a slave that forecasts a risk of this kind. */
+    MemberReport unprotectedSlave(String address, long session, String kind) {
+        return report(address, session, false, 0, kind);
+    }
+
     private MemberReport report(
             String address, long session, boolean stopping, long token, MemberReport.Peer... peers) {
+        return report(address, session, stopping, token, "", peers);
+    }
+
+    private MemberReport report(
+            String address, long session, boolean stopping, long token, String kind, MemberReport.Peer... peers) {
         MemberReport.Forecast forecast = new MemberReport.Forecast(
-                Verdict.PROTECTED, "", "", "", token == 0 ? "slave" : "master", token, 250, 600, 4, List.of("a.b"));
+                kind.isEmpty() ? Verdict.PROTECTED : Verdict.UNPROTECTED,
+                kind,
+                kind,
+                "",
+                token == 0 ? "slave" : "master",
+                token,
+                250,
+                600,
+                4,
+                List.of("a.b"));
         return new MemberReport(
                 address,
                 session,

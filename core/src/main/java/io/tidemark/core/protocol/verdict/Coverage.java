@@ -11,8 +11,13 @@ import java.util.stream.Stream;
 public final class Coverage {
     static final Uncovered OLD_NODE = withoutGroups(
             "old-node",
-            "The exceptions to this verdict are not known, because a node of release 0.4.0 does not pass them on.",
+            "There may be more to fix, because a node of release 0.4.0 does not pass on all that the replicas report.",
             "Upgrade all nodes.");
+
+    static final Uncovered PREVIOUS_SECRET = withoutGroups(
+            Uncovered.PREVIOUS_SECRET,
+            "A replica still signs with its account's previous secret. Revoking that secret would cut it off from Tidemark.",
+            "Give it the new secret first, in a site with brokers/install. A jar up to 0.7.0 stays listed until its broker restarts.");
 
     /** The only release whose jar sends reports without exceptions. */
     private static final String OLD_RELEASE = "0.4.0";

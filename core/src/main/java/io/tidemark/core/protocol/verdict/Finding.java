@@ -2,27 +2,27 @@ package io.tidemark.core.protocol.verdict;
 
 /** A verdict with its explanation. The factories are the findings that no member can make about itself. */
 record Finding(Verdict verdict, String kind, String cause, String remedy) {
-    private static final String OVERWRITTEN =
-            " If 'mqadmin updateBrokerConfig' came between the installation and the restart, it has erased the settings; install again.";
-
     private static final String CHECK_PLUGIN =
-            "Run 'mqadmin brokerStatus' on it, and correct what tidemarkCause names. If there is no"
-                    + " tidemarkCause, put the current tidemark-broker jar into its lib/, set tidemarkServers and at first tidemarkMode=observe, and restart it."
-                    + OVERWRITTEN;
+            "Read tidemarkCause in its 'mqadmin brokerStatus'. If that field is missing, install the plug-in, and restart the broker.";
 
-    static final Finding FAILOVER =
-            new Finding(Verdict.PROTECTED, "", "Every slave would resume from Tidemark's offsets.", "");
-    static final Finding RESTART =
-            new Finding(Verdict.PROTECTED, "", "A restart would resume from Tidemark's offsets.", "");
+    static final Finding FAILOVER = new Finding(
+            Verdict.PROTECTED,
+            "",
+            "Consumers would keep their progress in a failover. Every slave would resume from Tidemark's offsets.",
+            "");
+    static final Finding RESTART = new Finding(
+            Verdict.PROTECTED,
+            "",
+            "Consumers would keep their progress. A restart would resume from Tidemark's offsets.",
+            "");
     static final Finding SETTLING = unknown(
             "settling",
-            "This node has only just begun to receive the broker's reports, so some may be missing.",
+            "Tidemark has only just begun to receive the replicas' reports, so some may be missing.",
             "Check again in 15 s.");
     static final Finding NO_CLAIM = unknown(
             "no-claim",
-            "Slaves run the plug-in, but no master has attached yet.",
-            "Install the plug-in on the master too. If it has the plug-in, see tidemarkCause in its 'mqadmin brokerStatus'."
-                    + OVERWRITTEN);
+            "Slaves run the plug-in, but no master has reached Tidemark yet.",
+            "Check the master. " + CHECK_PLUGIN);
 
     static final Finding AWAITING_MASTER = unknown(
             BrokerCheck.AWAITING_MASTER,
@@ -46,14 +46,14 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
                 Verdict.UNPROTECTED,
                 BrokerCheck.NOT_COVERED,
                 "The name server knows this broker, but none of its replicas reports to Tidemark.",
-                CHECK_PLUGIN + " To leave it out on purpose, run 'tidemark brokers retire " + broker + "'.");
+                CHECK_PLUGIN + " To leave it out on purpose, run " + retire(broker));
     }
 
     static Finding noReports(String master) {
         return unknown(
                 "no-reports",
                 "Master " + master
-                        + " is attached, but no replica reports: the plug-in is 0.3.0 or older, or this node has just started.",
+                        + " sends its offsets, but no replica reports its state. The jars are 0.3.0 or older, or Tidemark has just started.",
                 "Upgrade the tidemark-broker jar, on the slaves first.");
     }
 
@@ -61,7 +61,7 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
         return unknown(
                 "silent-master",
                 "Master " + master
-                        + " is attached, but does not report: it has just started or failed, or its plug-in is 0.3.0 or older.",
+                        + " has sent its offsets, but does not report its state. It has just started or failed, or its jar is 0.3.0 or older.",
                 "If this lasts, upgrade its tidemark-broker jar, or see its broker.log.");
     }
 
@@ -69,23 +69,44 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
         return unknown(
                 "no-master",
                 "The last master, " + master + ", is down, is no longer the master, or cannot reach Tidemark.",
-                "Start a master. If one runs, check its plug-in. " + CHECK_PLUGIN);
+                "Start a master, or check the one that runs. " + CHECK_PLUGIN);
     }
 
     static Finding withoutClaim(String master) {
         return unknown(
                 "connecting",
-                "Master " + master + " does not hold the broker's current claim.",
+                "Master " + master + " is not the one whose offsets Tidemark accepts for this broker.",
                 "If this lasts, check that the broker has only one master.");
     }
 
     static Finding silentSlave(String slave) {
+        return silent(slave, "Its jar is missing or old, or it cannot connect to tidemarkServers.", CHECK_PLUGIN);
+    }
+
+    /** The slave's process has reported before, so it has a jar and settings that work. */
+    static Finding cutOffSlave(String slave) {
+        return silent(
+                slave,
+                "It did so earlier, and has not been restarted since.",
+                "Check whether its process is paused, or a firewall blocks its connections to Tidemark's nodes.");
+    }
+
+    static Finding rejectedSlave(String slave, Rejection rejection) {
+        return silent(slave, rejection.cause(), rejection.remedy());
+    }
+
+    private static Finding silent(String slave, String why, String remedy) {
         return unknown(
                 "silent-slave",
-                "Slave " + slave
-                        + " replicates from the master, but does not report to Tidemark: its plug-in jar is missing or"
-                        + " old, or its tidemarkServers, account, secret key or TLS settings are wrong.",
-                CHECK_PLUGIN);
+                "Slave " + slave + " is connected to its master, but does not report to Tidemark. " + why,
+                remedy);
+    }
+
+    static Finding rejoining(String slave) {
+        return unknown(
+                "rejoining",
+                "Slave " + slave + " has not caught up with its master yet, because one of them has just started.",
+                "Check again in 30 s.");
     }
 
     static Finding connecting(String slave) {
@@ -107,8 +128,18 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
         return unknown(
                 cleanly ? "stopped" : "vanished",
                 "Replica " + member + (cleanly ? " has been stopped." : " has vanished."),
-                "Start it again, or check its plug-in if it runs. If it is gone for good, run 'tidemark brokers retire "
-                        + broker + "'.");
+                "Start it again. If it runs, check whether it is paused or cut off. If it is gone for good, run "
+                        + retire(broker));
+    }
+
+    /** Returns this finding with the rejection that explains it. */
+    Finding because(Rejection rejection) {
+        return new Finding(verdict, kind, cause + " " + rejection.cause(), rejection.remedy());
+    }
+
+    /** A broker's name may have a '|', and no other character that a shell interprets. */
+    private static String retire(String broker) {
+        return "'tidemark brokers retire " + (broker.contains("|") ? '"' + broker + '"' : broker) + "'.";
     }
 
     private static Finding unknown(String kind, String cause, String remedy) {

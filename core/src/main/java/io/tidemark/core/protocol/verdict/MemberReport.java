@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +109,22 @@ public record MemberReport(
         List<Peer> rest = peers.stream()
                 .filter(peer -> peer.connected() || peer.sinceMillis() < millis)
                 .toList();
+        return with(rest, uncovered);
+    }
+
+    /** Returns a copy with the exception {@code previous-secret}. The report of a 0.4.0 jar, or a full one, has no place for it. */
+    public MemberReport withPreviousSecret() {
+        if (uncovered == null || uncovered.size() == ELEMENTS_MAX) {
+            return this;
+        }
+        MemberReport marked = with(
+                peers,
+                Stream.concat(Stream.of(Coverage.PREVIOUS_SECRET), uncovered.stream())
+                        .toList());
+        return marked.encode().length <= BYTES_MAX ? marked : this;
+    }
+
+    private MemberReport with(List<Peer> otherPeers, @Nullable List<Uncovered> otherExceptions) {
         return new MemberReport(
                 address,
                 session,
@@ -118,8 +135,8 @@ public record MemberReport(
                 rocketMqVersion,
                 forecast,
                 link,
-                rest,
-                uncovered,
+                otherPeers,
+                otherExceptions,
                 topGroups,
                 neighbours,
                 running,

@@ -26,9 +26,11 @@ public record Uncovered(
     /** The kind of the pull consumers that commit on a timer. */
     public static final String LATE_COMMITS = "late-commits";
 
+    static final String PREVIOUS_SECRET = "previous-secret";
+
     /** Whether this is a risk in the plug-in's settings, and not progress that the repeats leave out. */
     public boolean concernsSettings() {
-        return kind.equals("misspelt-setting") || kind.equals("one-server");
+        return kind.equals("misspelt-setting") || kind.equals("one-server") || kind.equals(PREVIOUS_SECRET);
     }
 
     public Uncovered {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,7 +23,11 @@ public final class Verdicts {
 
     private static final String OBSERVING = "observing";
 
+    /** The kinds that a healthy slave has between its start and its first catch-up. */
+    private static final Set<String> WHILE_REJOINING = Set.of("disconnected", "lagging", "other-log");
+
     private final String broker;
+    private final RejectedReplicas rejected;
     private final Finding unclaimed;
     private final List<Member> members = new ArrayList<>();
 
@@ -42,8 +47,16 @@ public final class Verdicts {
      */
     public record Claim(long token, String owner, boolean attached, boolean observing) {}
 
-    /** A member's latest report, and the time since it arrived. */
-    public record Heard(MemberReport report, long ageMillis) {
+    /**
+     * A member's latest report, and the time since it arrived.
+     *
+     * @param rejoining whether it or its master has only just started, and it has not caught up since
+     */
+    public record Heard(MemberReport report, long ageMillis, boolean rejoining) {
+        public Heard(MemberReport report, long ageMillis) {
+            this(report, ageMillis, false);
+        }
+
         /** Returns whether the report describes a running process. */
         public boolean isLive() {
             return !report.stopping() && ageMillis < FRESH_MILLIS;
@@ -54,8 +67,9 @@ public final class Verdicts {
         }
     }
 
-    private Verdicts(String broker, List<Heard> reports, Finding unclaimed) {
-        this.unclaimed = unclaimed;
+    private Verdicts(String broker, List<Heard> reports, List<Rejection> rejections, Finding unclaimed) {
+        this.rejected = new RejectedReplicas(broker, reports, rejections);
+        this.unclaimed = rejected.explain(unclaimed);
         this.broker = broker;
         reports.stream()
                 .sorted(Comparator.comparing(heard -> heard.report().address()))
@@ -70,7 +84,13 @@ public final class Verdicts {
      * @param settled whether reports have been collected for long enough that every running member has sent one
      */
     public static BrokerVerdict of(String broker, @Nullable Claim claim, List<Heard> reports, boolean settled) {
-        return new Verdicts(broker, reports, Finding.NO_CLAIM).combine(claim, settled);
+        return of(broker, claim, reports, List.of(), settled);
+    }
+
+    /** As above, and explains a missing report with the clients that the node rejects. */
+    public static BrokerVerdict of(
+            String broker, @Nullable Claim claim, List<Heard> reports, List<Rejection> rejections, boolean settled) {
+        return new Verdicts(broker, reports, rejections, Finding.NO_CLAIM).combine(claim, settled);
     }
 
     /**
@@ -79,7 +99,12 @@ public final class Verdicts {
      * @param inPilot whether the members that name it only observe, so that it is no cause for an alert
      */
     public static BrokerVerdict notCovered(String broker, boolean inPilot) {
-        Finding finding = Finding.notCovered(broker);
+        return notCovered(broker, inPilot, List.of());
+    }
+
+    /** As above, and explains the missing reports with the clients that the node rejects. */
+    public static BrokerVerdict notCovered(String broker, boolean inPilot, List<Rejection> rejections) {
+        Finding finding = new RejectedReplicas(broker, List.of(), rejections).explain(Finding.notCovered(broker));
         return new BrokerVerdict(
                 broker,
                 finding.verdict(),
@@ -96,7 +121,7 @@ public final class Verdicts {
 
     /** Returns the verdict of a broker without a claim, whose slaves observe and are still connected to their first master. */
     public static BrokerVerdict awaitingMaster(String broker, List<Heard> reports) {
-        return new Verdicts(broker, reports, Finding.AWAITING_MASTER).combine(null, true);
+        return new Verdicts(broker, reports, List.of(), Finding.AWAITING_MASTER).combine(null, true);
     }
 
     /** Whether only the observe mode stands between a verdict and {@code PROTECTED}. */
@@ -172,7 +197,7 @@ public final class Verdicts {
         boolean stopped = last != null
                 && last.report().stopping()
                 && last.report().forecast().token() == claim.token();
-        Finding finding = claim.attached() && !stopped ? silent : down;
+        Finding finding = rejected.explain(claim.attached() && !stopped ? silent : down, claim.owner());
         if (last == null) {
             addUnheard(claim.owner(), "master", "silent", finding);
         } else {
@@ -244,11 +269,15 @@ public final class Verdicts {
             return;
         }
         String address = last == null ? peer.link() : last.report().address();
-        addUnheard(
-                address,
-                "slave",
-                "silent",
-                peer.sinceMillis() < FRESH_MILLIS / 2 ? Finding.connecting(address) : Finding.silentSlave(address));
+        Finding finding = peer.sinceMillis() < FRESH_MILLIS / 2
+                ? Finding.connecting(address)
+                : rejected.of(address)
+                        .map(rejection -> Finding.rejectedSlave(address, rejection))
+                        .orElse(
+                                last != null && last.report().link().equals(peer.link())
+                                        ? Finding.cutOffSlave(address)
+                                        : Finding.silentSlave(address));
+        addUnheard(address, "slave", "silent", finding);
     }
 
     /** Lists the lost replicas that only the master remembers. Each other unconnected member accounts for one. */
@@ -257,8 +286,7 @@ public final class Verdicts {
         lost.stream()
                 .sorted(Comparator.comparing(peer -> listed.stream().noneMatch(heard -> isOnHost(heard, peer))))
                 .skip(listed.size())
-                .forEach(
-                        peer -> addUnheard(peer.link(), "slave", "vanished", Finding.left(broker, peer.link(), false)));
+                .forEach(peer -> addUnheard(peer.link(), "slave", "vanished", left(peer.link(), false)));
     }
 
     /** Explains a reporting member that is neither the claim's owner nor one of its replicas. Never protected. */
@@ -281,13 +309,19 @@ public final class Verdicts {
     }
 
     private void addLeft(Heard heard) {
-        Finding finding =
-                Finding.left(broker, heard.report().address(), heard.report().stopping());
+        Finding finding = left(heard.report().address(), heard.report().stopping());
         add(heard, finding.kind(), finding);
     }
 
-    private void add(Heard heard, String state, Finding finding) {
+    private Finding left(String address, boolean cleanly) {
+        return rejected.explain(Finding.left(broker, address, cleanly), address);
+    }
+
+    private void add(Heard heard, String state, Finding found) {
         MemberReport report = heard.report();
+        boolean isRejoining =
+                heard.rejoining() && report.forecast().role().equals("slave") && WHILE_REJOINING.contains(found.kind());
+        Finding finding = isRejoining ? Finding.rejoining(report.address()) : found;
         members.add(new Member(
                 report.address(),
                 report.forecast().role(),

@@ -99,8 +99,34 @@ class VerdictsTest {
     @Test
     void aSilentReplicaIsNamedEvenBesideAHealthyOneOnItsHost() {
         BrokerVerdict verdict = expect("UNKNOWN silent-slave", master(connected("s:39"), connected("s:40")), SLAVE);
-        assertThat(verdict.cause()).contains("s:39", "jar", "tidemarkServers", "secret");
+        assertThat(verdict.cause()).contains("s:39", "jar", "tidemarkServers");
         assertThat(verdict.repeatsWith()).isEqualTo(-1);
+    }
+
+    @Test
+    void aSlaveThatHasReportedSinceItConnectedIsNotBlamedOnItsJar() {
+        BrokerVerdict verdict = expect("UNKNOWN silent-slave", master(connected("s:40")), aged(SLAVE, 20_000));
+        assertThat(verdict.cause() + verdict.remedy())
+                .contains("paused", "firewall")
+                .doesNotContain("jar");
+    }
+
+    @Test
+    void aRejectionExplainsOnlyTheReplicaThatItFits() {
+        assertThat(remedies(new Rejection("s", "b", "", "Mine."))).containsExactly(true, false);
+        assertThat(remedies(new Rejection("t", "", "", "Mine."))).containsExactly(false, true);
+        assertThat(remedies(new Rejection("s", "other", "", "Mine."))).containsExactly(false, false);
+        assertThat(remedies(new Rejection("nat", "", "", "Mine."))).containsExactly(false, false);
+        assertThat(remedies(new Rejection("nat", "b", "", "Mine."))).containsExactly(true, true);
+    }
+
+    /** Returns for each of two silent slaves whether it has the rejection's remedy. */
+    private static List<Boolean> remedies(Rejection rejection) {
+        List<Heard> reports = List.of(master(connected("s:40"), connected("t:40")));
+        return Verdicts.of("b", CLAIM, reports, List.of(rejection), true).members().stream()
+                .skip(1)
+                .map(member -> member.remedy().equals(rejection.remedy()))
+                .toList();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Rejection;
 import io.tidemark.core.report.BrokerEvent;
 import io.tidemark.core.report.BrokerFacts;
 import io.tidemark.core.report.SiteReport;
@@ -60,7 +61,8 @@ public final class VerdictHandlers {
     /** Keeps a member's report. It needs no token, because slaves and fenced masters report too. */
     public void report(RemotingCommand request, RequestExchange exchange) {
         String broker = NameFields.requireBroker(request.extFields(), brokers);
-        MemberReport report = MemberReport.decode(request.body());
+        MemberReport sent = MemberReport.decode(request.body());
+        MemberReport report = access.usesPreviousSecret(exchange.caller(), request) ? sent.withPreviousSecret() : sent;
         store.readClaim(broker, new ReadResponder<>(exchange, (revision, claim) -> {
             if (members.report(broker, report)) {
                 exchange.succeed(ExtFields.builder()
@@ -144,6 +146,10 @@ public final class VerdictHandlers {
                         .toList();
                 Map<String, Object> body = new LinkedHashMap<>(
                         Map.of("brokers", facts.stream().map(BrokerFacts::check).toList()));
+                List<Rejection> rejections = members.rejections();
+                if (!rejections.isEmpty()) {
+                    body.put("rejections", rejections);
+                }
                 if (failovers != null) {
                     body.put("report", SiteReport.of(store.nowMillis(), facts, members.retired(facts), failovers));
                 }
