@@ -2,8 +2,10 @@ package io.tidemark.dist;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.failover.cluster.FreePorts;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -25,12 +27,16 @@ class SiteTest {
     @TempDir
     static Path directory;
 
+    /** An installation connects to the site's nodes, so they are on loopback, where nothing listens on this port. */
+    private static int port;
+
     private final Path conf = directory.resolve("mq/conf/broker.conf");
 
     @BeforeAll
-    static void writeSite() {
+    static void writeSite() throws IOException {
+        port = new FreePorts().nextRange("127.0.0.1", 3);
         run("tar -xzf '" + System.getProperty("tidemark.package") + "' --strip-components=1");
-        run("bin/site site --nodes 10.0.0.1 --brokers 'broker-a,eu-*'");
+        run("bin/site site --nodes 127.0.0.1 --brokers 'broker-a,eu-*' --port " + port);
     }
 
     @BeforeEach
@@ -42,7 +48,7 @@ class SiteTest {
     @Test
     void laterRunAddsToTheSiteAndKeepsEveryKey() {
         run(
-                "cp -a site more; bin/site more --nodes 10.0.0.1,tm2.example.com --brokers broker-b --accounts alice --renew");
+                "cp -a site more; bin/site more --nodes 127.0.0.1,tm2.example.com --brokers broker-b --accounts alice --renew");
 
         assertThat(
                         run("for file in site/authority/*.{key,secret,crt}; do cmp -s $file more/${file#*/} || basename $file; done")
@@ -50,7 +56,7 @@ class SiteTest {
                 .containsExactly("n1.crt", "raft-n1.crt");
         assertThat(run("cat more/n1/{n1,accounts}.conf"))
                 .contains(
-                        "members=n1=10.0.0.1:7912,n2=tm2.example.com:7912",
+                        "members=n1=127.0.0.1:%1$d,n2=tm2.example.com:%1$d".formatted(port + 1),
                         "alice.*@*=ADMIN",
                         "brokers=broker-a,eu-*,broker-b");
         assertThat(run("openssl verify -CAfile site/n1/ca.crt -verify_hostname tm2.example.com more/n2/n2.crt"))
@@ -69,7 +75,7 @@ class SiteTest {
         site --accounts monitor               | not for people
         new --nodes a --brokers a --renew     | there is no site at new
         site --rotate nobody                  | one of: broker monitor ops
-        site --port 8000                      | already has the port 7911
+        site --port 8000                      | already has the port
         docs --nodes a --brokers a            | is not empty
         """)
     void mistakeIsNamedBeforeAnythingIsWritten(String arguments, String message) {
@@ -94,7 +100,7 @@ class SiteTest {
         assertThat(settings()).containsAllEntriesOf(before).containsEntry("tidemarkMode", "observe");
         run(INSTALL + " --mode full; " + INSTALL);
         assertThat(settings()).containsEntry("tidemarkMode", "full");
-        assertThat(conf).content(ISO_8859_1).containsOnlyOnce("tidemarkServers=10.0.0.1:7911");
+        assertThat(conf).content(ISO_8859_1).containsOnlyOnce("tidemarkServers=127.0.0.1:" + port);
 
         run(INSTALL + " --undo");
         assertThat(conf).content(ISO_8859_1).isEqualTo(text);
@@ -103,10 +109,11 @@ class SiteTest {
 
     @Test
     void manualsStepsByHandHaveTheSettingsOfTheScript() throws IOException {
-        run("cp -a site three; bin/site three --nodes 10.0.0.2,10.0.0.3; " + INSTALL.replace("site/", "three/"));
+        run("cp -a site three; bin/site three --nodes 127.0.0.2,127.0.0.3; " + INSTALL.replace("site/", "three/"));
 
         String installed =
-                run("sed -nE 's|=/.*/|=/etc/rocketmq/|; s|/secret|/broker.secret|; /^tidemark/p' mq/conf/broker.conf");
+                run("sed -nE 's|=/.*/|=/etc/rocketmq/|; s|/secret|/broker.secret|; /^tidemark/p' mq/conf/broker.conf")
+                        .replaceAll("127(\\.0\\.0\\.\\d):" + port, "10$1:7911");
 
         assertThat(MarkdownPage.read(directory.resolve("docs/using/broker-plugin.md"))
                         .commands())
@@ -125,6 +132,29 @@ class SiteTest {
                 .containsKey("tidemarkStrict")
                 .doesNotContainKey("b");
         assertThat(run("ls mq/lib")).containsOnlyOnce("tidemark").doesNotContain("-0.1.jar");
+    }
+
+    @Test
+    void failedTestWarnsAndLeavesTheInstallationAndItsCommandRepeatsIt() throws IOException {
+        String output = run(INSTALL);
+
+        String refusal = "FAILED   127.0.0.1:" + port + ": the connection is refused";
+        assertThat(output).containsSubsequence("Installed", "OK       settings", refusal, "WARNING", "Now restart");
+        assertThat(settings()).containsKey("tidemarkServers");
+        String command = output.lines()
+                .filter(line -> line.contains(" -jar "))
+                .findFirst()
+                .orElseThrow();
+        assertThat(run("! " + command)).contains(refusal);
+    }
+
+    @Test
+    void testRunsAsTheBrokersUser() {
+        assumeTrue(run("id -u").equals("0"), "only root can install for another user");
+        run("chmod a+x .; echo tidemarkTlsCertificate=$PWD/site/n1/n1.crt >>mq/conf/broker.conf;"
+                + " echo tidemarkTlsKey=$PWD/site/n1/n1.key >>mq/conf/broker.conf");
+
+        assertThat(run(INSTALL.replace("$(id -u)", "nobody"))).contains("permission denied", "sudo -u nobody ");
     }
 
     @Test
@@ -148,7 +178,7 @@ class SiteTest {
         run(
                 "cp -a site edited; printf '\\xef\\xbb\\xbf#n2 10.0.0.2\\rn1  10.0.0.9 # moved' >edited/authority/nodes; bin/site edited");
 
-        assertThat(run("grep ^members edited/n1/n1.conf")).isEqualTo("members=n1=10.0.0.9:7912");
+        assertThat(run("grep ^members edited/n1/n1.conf")).isEqualTo("members=n1=10.0.0.9:" + (port + 1));
         assertThat(run("openssl verify -CAfile site/n1/ca.crt -verify_ip 10.0.0.9 edited/n1/n1.crt"))
                 .endsWith("OK");
         assertThat(run("echo alice left >>edited/authority/people; ! bin/site edited"))
@@ -185,7 +215,7 @@ class SiteTest {
         assertThat(
                         run(
                                 "cp -a site tuned; echo positionsMax=9 >>tuned/n1/n1.conf; bin/site tuned --nodes 10.0.0.2; cat tuned/n1/n1.conf"))
-                .contains("Updated the site", "positionsMax=9", "members=n1=10.0.0.1:7912,n2=");
+                .contains("Updated the site", "positionsMax=9", "members=n1=127.0.0.1:" + (port + 1) + ",n2=");
     }
 
     @Test

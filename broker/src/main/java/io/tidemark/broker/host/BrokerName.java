@@ -3,7 +3,7 @@ package io.tidemark.broker.host;
 import java.util.regex.Pattern;
 
 /** Derives the name under which Tidemark stores a broker's offsets. */
-final class BrokerName {
+public final class BrokerName {
     private static final Pattern STORABLE = Pattern.compile("[%|a-zA-Z0-9_.-]{1,127}");
 
     private BrokerName() {}
@@ -14,7 +14,7 @@ final class BrokerName {
      *
      * @throws IllegalArgumentException if Tidemark would reject every request with this name
      */
-    static String inTidemark(String configured) {
+    public static String inTidemark(String configured) {
         String name = configured.trim();
         if (!STORABLE.matcher(name).matches()) {
             throw new IllegalArgumentException("Tidemark cannot store offsets for brokerName=\"" + configured

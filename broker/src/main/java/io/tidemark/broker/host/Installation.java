@@ -174,7 +174,7 @@ public final class Installation {
                 broker::address,
                 identity(mode, version),
                 () -> {
-                    Forecast forecast = watch.amend(replicator.forecast(), connections);
+                    Forecast forecast = watch.amend(replicator.forecast(), connections, guard.roundTripMillis());
                     return mechanisms.amend(dledger == null ? forecast : dledger.amend(forecast));
                 },
                 new RocketMqCoverage(controller, broker, broker.log(), version, heartbeats, settings, guard, dledger),

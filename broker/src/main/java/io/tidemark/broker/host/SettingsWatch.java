@@ -1,8 +1,10 @@
 package io.tidemark.broker.host;
 
 import io.tidemark.broker.settings.PluginSettings;
+import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.Forecast;
+import io.tidemark.broker.wire.Texts;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -21,6 +23,10 @@ final class SettingsWatch {
         this.logger = logger;
         report(settings.problem());
         this.acceptedHash = settings.filesHash();
+        String shortTimeout = settings.attachTimeoutProblem(0);
+        if (!shortTimeout.isEmpty()) {
+            logger.warn(shortTimeout + ". " + PluginSettings.ATTACH_TIMEOUT_REMEDY);
+        }
     }
 
     /** Returns the result of the last check, or "". */
@@ -29,7 +35,7 @@ final class SettingsWatch {
     }
 
     /** Checks the files again, and makes a problem the cause of a forecast. */
-    Forecast amend(Forecast forecast, Supplier<Tidemark> connections) {
+    Forecast amend(Forecast forecast, Supplier<Tidemark> connections, long roundTripMillis) {
         String found = settings.problem();
         if (found.isEmpty() && settings.filesHash() != acceptedHash) {
             try (Tidemark fresh = connections.get()) {
@@ -41,11 +47,21 @@ final class SettingsWatch {
         }
         report(found);
         return problem.isEmpty()
-                ? forecast
+                ? withTimeout(forecast, roundTripMillis)
                 : forecast.unprotected(
                         "bad-setting",
                         "The plug-in cannot use " + problem + ".",
                         "Correct it. A secret or TLS file takes effect at once, and a setting at the next restart.");
+    }
+
+    /** Another cause comes first, unless it is only the observe mode. */
+    private Forecast withTimeout(Forecast forecast, long roundTripMillis) {
+        String found = settings.attachTimeoutProblem(roundTripMillis);
+        boolean isOtherwiseReady =
+                forecast.outcome == Forecast.Outcome.PROTECTED || forecast.kind.equals(Texts.label(Risk.OBSERVING));
+        return found.isEmpty() || !isOtherwiseReady
+                ? forecast
+                : forecast.unprotected("short-timeout", found + ".", PluginSettings.ATTACH_TIMEOUT_REMEDY);
     }
 
     private void report(String found) {

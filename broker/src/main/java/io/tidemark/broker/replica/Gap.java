@@ -54,7 +54,9 @@ public enum Gap {
     ONE_SERVER(
             "tidemarkServers leads to only one of Tidemark's nodes. While that node is down, no failover is protected.",
             "List all nodes, unless that address is a load balancer's."),
-    UNCHECKED("The plug-in cannot find the exceptions to this verdict.", "The broker's log has the stack trace.");
+    UNCHECKED(
+            "There may be more to fix, because the plug-in's search for it has failed.",
+            "Its broker.log has the stack trace.");
 
     private final String description;
     private final String remedy;

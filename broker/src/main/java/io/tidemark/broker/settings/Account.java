@@ -3,11 +3,13 @@ package io.tidemark.broker.settings;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The account that signs the plug-in's requests. Immutable. */
+/** The account that signs the plug-in's requests. Thread-safe. */
 public final class Account {
     public final String name;
     private final String secretKey;
     private final @Nullable SettingFile secretKeyFile;
+
+    private volatile String acceptedSecretKey = "";
 
     private Account(String name, String secretKey, @Nullable SettingFile secretKeyFile) {
         this.name = name;
@@ -31,6 +33,16 @@ public final class Account {
             throw values.invalid(Setting.ACCOUNT, name, "an account's name from the nodes' accounts file");
         }
         return new Account(name, values.text(Setting.SECRET_KEY), SettingFile.of(values, Setting.SECRET_KEY_FILE));
+    }
+
+    /** Records the key with which a new connection has succeeded. */
+    public void accepted(String key) {
+        acceptedSecretKey = key;
+    }
+
+    /** Returns the last {@link #accepted} key. Open connections sign with it, so they follow a rotation, but not a wrong file. */
+    public String acceptedSecretKey() {
+        return acceptedSecretKey;
     }
 
     /** Returns the secret key. A key file is read again on each call, so that the key can be rotated. */

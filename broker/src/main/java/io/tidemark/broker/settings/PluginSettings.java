@@ -23,6 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The plug-in's validated settings, as described in docs/reference/broker-settings.md. Thread-safe. */
 public final class PluginSettings {
+    public static final String ATTACH_TIMEOUT_REMEDY =
+            "Raise it, or remove it for the default of 2000 ms. Then restart the broker.";
+
+    /** A load includes a durable write on a majority of the nodes, and often runs in a JVM that has just started. */
+    private static final int LOAD_MILLIS_MIN = 100;
+
+    private static final int LOAD_ROUND_TRIPS_MIN = 6;
+
     private static final int PORT_MAX = 65_535;
     private static final int TIMEOUT_MILLIS_MAX = 600_000;
 
@@ -75,6 +83,9 @@ public final class PluginSettings {
         values.misspelt.forEach((name, meant) -> warnings.add(name + " is not a setting; did you mean "
                 + (name.startsWith("-D") ? "-D" + meant.property : meant.key) + "?"
                 + (isModeInDoubt && meant == Setting.MODE ? " The plug-in only observes meanwhile." : "")));
+        if (isModeInDoubt && !values.misspeltAsksToObserve) {
+            invalid.add("the misspelt key for " + Setting.MODE.key + ", so it only observes");
+        }
         strict = values.flag(Setting.STRICT, false) && !mode.orElse(false);
         attachTimeoutMillis = millis(values, Setting.ATTACH_TIMEOUT_MILLIS, 2_000, 0, TIMEOUT_MILLIS_MAX);
         requestTimeoutMillis = millis(values, Setting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
@@ -128,6 +139,19 @@ public final class PluginSettings {
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
         }
+    }
+
+    /**
+     * Says why a new master could not load its offsets in time, or returns "". The setting is valid, so the broker keeps it.
+     *
+     * @param roundTripMillis the shortest time in which a node has responded, or 0
+     */
+    public String attachTimeoutProblem(long roundTripMillis) {
+        long neededMillis = Math.max(LOAD_MILLIS_MIN, LOAD_ROUND_TRIPS_MIN * roundTripMillis);
+        return attachTimeoutMillis >= neededMillis
+                ? ""
+                : Setting.ATTACH_TIMEOUT_MILLIS.key + " lets a new master wait only " + attachTimeoutMillis
+                        + " ms for Tidemark's offsets, but it should expect " + neededMillis + " ms or more";
     }
 
     /** Returns a hash of the files' content when {@link #problem} last found none. */

@@ -32,6 +32,9 @@ final class SettingValues {
     /** The settings that misspelt names probably mean, by those names. */
     final Map<String, Setting> misspelt = new TreeMap<>();
 
+    /** Whether a misspelt line has the word "observe". */
+    boolean misspeltAsksToObserve;
+
     SettingValues(Properties brokerConf, Properties system) {
         this.system = system;
         for (String written : brokerConf.stringPropertyNames()) {
@@ -58,6 +61,7 @@ final class SettingValues {
         // If the line lacks its "=", the secret is part of the key.
         String shown = name.replaceFirst("(?is)(secret_?key)(?!_?(file|path)$).+", "$1...");
         boolean asksToObserve = (name + ' ' + value).toLowerCase(Locale.ROOT).contains("observ");
+        misspeltAsksToObserve |= asksToObserve;
         misspelt.put(prefix + shown, asksToObserve ? Setting.MODE : Setting.nearest(name));
     }
 

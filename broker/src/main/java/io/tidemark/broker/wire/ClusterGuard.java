@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,11 +31,13 @@ public final class ClusterGuard {
     private static final long ROUTINE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final PluginSettings settings;
-    private final String brokerName;
+    final String brokerName;
     private final Predicate<String> isOwnAddress;
     private final LineFile file;
     private final Consumer<String> warnings;
     private final Set<String> listed;
+
+    private final AtomicLong fastestNanos = new AtomicLong(Long.MAX_VALUE);
 
     // Accessed only by the thread of the current survey.
     private Set<String> warned = Collections.emptySet();
@@ -103,6 +106,16 @@ public final class ClusterGuard {
     public synchronized boolean leadsToOneOfSeveralNodes() {
         return votes.size() >= listed.size()
                 && votes.stream().allMatch(vote -> vote.node.hasPeers && vote.node.name.equals(votes.get(0).node.name));
+    }
+
+    /** Returns the shortest time in which a node has responded, which no load can shorten; 0 before the first response. */
+    public long roundTripMillis() {
+        long nanos = fastestNanos.get();
+        return nanos == Long.MAX_VALUE ? 0 : TimeUnit.NANOSECONDS.toMillis(nanos);
+    }
+
+    void responded(long nanos) {
+        fastestNanos.accumulateAndGet(nanos, Math::min);
     }
 
     synchronized String clusterId() {

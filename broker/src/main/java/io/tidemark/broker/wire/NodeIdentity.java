@@ -25,8 +25,9 @@ final class NodeIdentity {
         this.hasPeers = hasPeers;
     }
 
-    static Request request() {
-        return new Request(NODE_STATUS);
+    /** The name only lets a node tell its operator which broker it rejects. */
+    static Request request(String brokerName) {
+        return new Request(NODE_STATUS).field("bname", brokerName);
     }
 
     /** @throws RejectedException if the node is starting, and belongs to no cluster yet */

@@ -141,7 +141,7 @@ final class NodeSocket {
         }
         if (guard != null) {
             if (identity == null) {
-                identity = NodeIdentity.decode(exchange(session, NodeIdentity.request()), name());
+                identity = NodeIdentity.decode(exchange(session, NodeIdentity.request(guard.brokerName)), name());
             }
             guard.require(name(), identity);
         }
@@ -152,15 +152,23 @@ final class NodeSocket {
     private Response exchange(Session session, Request request) throws IOException {
         Account account = settings.account;
         if (account != null) {
-            request.sign(account.name, session.secretKey);
+            request.sign(account.name, session.isAccepted ? account.acceptedSecretKey() : session.secretKey);
         }
+        long startNanos = System.nanoTime();
         session.out.write(request.encode(++opaque));
         try {
             session.in.mark(1);
             receiving = session.in.read() >= 0;
             session.in.reset();
             Response response = Response.read(session.in, opaque);
+            if (guard != null) {
+                guard.responded(System.nanoTime() - startNanos);
+            }
             response.requireSuccess(name());
+            if (account != null && !session.isAccepted) {
+                account.accepted(session.secretKey);
+                session.isAccepted = true;
+            }
             return response;
         } catch (EOFException e) {
             String hint = opaque == 1 ? " before its first response; check the TLS settings and the node's log" : "";
@@ -214,6 +222,9 @@ final class NodeSocket {
         final DataInputStream in;
         final OutputStream out;
         final String secretKey;
+
+        /** Whether the node has accepted that key. The connection then follows a rotation. */
+        boolean isAccepted;
 
         Session(Socket socket, String secretKey) throws IOException {
             in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));

@@ -19,7 +19,7 @@ final class Survey {
     /** How long the other nodes may take after the first has responded. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final int ADDRESSES_PER_NAME_MAX = 16;
+    static final int ADDRESSES_PER_NAME_MAX = 16;
 
     private final PluginSettings settings;
     private final String brokerName;
@@ -67,7 +67,7 @@ final class Survey {
         if (address + 1 < Math.min(socket.resolve().length, ADDRESSES_PER_NAME_MAX)) {
             start(server, address + 1);
         }
-        NodeIdentity node = NodeIdentity.decode(socket.call(NodeIdentity.request()), socket.name());
+        NodeIdentity node = NodeIdentity.decode(socket.call(NodeIdentity.request(brokerName)), socket.name());
         record(socket, node, false);
         if (node.hasLeader) {
             Response claim = socket.call(new Request(TidemarkConnection.DESCRIBE_CLAIM).field("bname", brokerName));

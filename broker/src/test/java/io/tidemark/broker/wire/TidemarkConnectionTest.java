@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RejectionsBody;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -21,8 +22,10 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -236,6 +239,30 @@ class TidemarkConnectionTest {
 
             assertThat(tidemark.describeClaim().token).isZero();
         }
+    }
+
+    @Test
+    void anOpenConnectionFollowsARotatedSecretOnceANodeHasAcceptedIt(@TempDir Path directory) throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), "old");
+        List<String> used = new CopyOnWriteArrayList<>();
+        node.script = request -> Stream.of("old", "new")
+                        .filter(key -> new RequestSigner(key).hasSigned(request))
+                        .anyMatch(used::add)
+                ? MockNode.noClaim(request)
+                : MockNode.error(16, "NO_PERMISSION", "wrong signature").apply(request);
+        PluginSettings settings =
+                MockNode.settings(node.address(), "tidemarkAccount=brokers", "tidemarkSecretKeyFile=" + secret);
+        try (Tidemark open = new TidemarkConnection(settings, "broker-a");
+                Tidemark fresh = new TidemarkConnection(settings, "broker-a")) {
+            open.describeClaim();
+            Files.writeString(secret, "wrong");
+            assertThatExceptionOfType(RejectedException.class).isThrownBy(fresh::describeClaim);
+            open.describeClaim();
+            Files.writeString(secret, "new");
+            fresh.describeClaim();
+            open.describeClaim();
+        }
+        assertThat(used).containsExactly("old", "old", "new", "new");
     }
 
     @ParameterizedTest

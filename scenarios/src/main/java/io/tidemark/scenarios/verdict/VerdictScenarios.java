@@ -30,6 +30,8 @@ public final class VerdictScenarios {
                 new UncoveredGroups("exceptions-4.9.7", false),
                 new UncoveredSettings(),
                 new UnusableSettings(),
+                new QuietMistakes(),
+                new ReturningMaster(),
                 new PlantedFailures(false),
                 new PlantedFailures(true),
                 new Releases(),

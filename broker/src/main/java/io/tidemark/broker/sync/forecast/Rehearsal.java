@@ -12,6 +12,7 @@ import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.RepeatCount;
 import io.tidemark.broker.wire.Row;
@@ -28,7 +29,8 @@ public final class Rehearsal {
     private final List<String> skippedGroups;
 
     private @Nullable Risk risk;
-    private String details = "";
+    private String cause = "";
+    private String remedy = "";
     private long behindMillis = Forecast.NO_FIGURE;
     private boolean hasCompared;
     private final RepeatCount count = new RepeatCount();
@@ -43,11 +45,22 @@ public final class Rehearsal {
         add(found, "");
     }
 
-    /** Records a risk. The first one counts, because it usually causes the others. */
-    public void add(Risk found, String itsDetails) {
+    public void add(Risk found, String details) {
+        record(found, found.cause, details, found.remedy);
+    }
+
+    /** Records that the plug-in's requests fail, with the remedy for that failure. */
+    public void addFailure(Diagnosis diagnosis, String details) {
+        String why = diagnosis == Diagnosis.OTHER ? "" : ", because " + diagnosis.cause;
+        record(Risk.UNREACHABLE, Risk.UNREACHABLE.cause + why, details, diagnosis.remedy);
+    }
+
+    /** The first risk counts, because it usually causes the others. */
+    private void record(Risk found, String itsCause, String details, String itsRemedy) {
         if (risk == null) {
             risk = found;
-            details = itsDetails;
+            cause = itsCause + (details.isEmpty() ? "." : " (" + details + ").");
+            remedy = itsRemedy;
         }
     }
 
@@ -123,8 +136,8 @@ public final class Rehearsal {
         return new Forecast(
                 risk == null ? Forecast.Outcome.PROTECTED : risk.outcome,
                 risk == null ? "" : Texts.label(risk),
-                risk == null ? "" : risk.cause + (details.isEmpty() ? "." : " (" + details + ")."),
-                risk == null ? "" : risk.remedy,
+                cause,
+                remedy,
                 role.label(),
                 token,
                 behindMillis,

@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync.forecast;
 
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.Forecast;
 
 /** Why a member may not protect its consumers in the next failure. docs/operating/alerts.md has the runbook. */
@@ -15,21 +16,20 @@ public enum Risk {
             "Install the current jar on the master, and check the format level with: tidemark cluster upgrade"),
     EMPTY_LOG(
             Forecast.Outcome.UNKNOWN,
-            "The broker has messages, but Tidemark's offsets refer to an empty log",
+            "The broker has messages, but Tidemark's offsets refer to an empty commit log",
             "This ends a second after the master's first message. If it lasts, check that the master has the right store."),
     OLD_FORMAT(
             "Tidemark's offsets were written below format level 5 or by the 0.2.0 jar, so the broker would use its own",
             "Upgrade all jars and nodes, and run: tidemark cluster upgrade"),
     FAILED(
             "The plug-in has an internal error",
-            "The broker's log has the stack trace. Restart the broker if the error persists."),
-    UNREACHABLE(
-            "The plug-in's requests to Tidemark fail", "Check tidemarkServers, the broker's account and the network."),
+            "Its broker.log has the stack trace. Restart the broker if the error persists."),
+    UNREACHABLE("The plug-in's requests to Tidemark fail", Diagnosis.OTHER.remedy),
     OBSERVING(
             "The plug-in only observes, so the broker would use its own offsets. The full mode would protect it",
             "Set tidemarkMode=full, and restart the broker."),
     FENCED(
-            "The broker acts as master, but does not hold the claim",
+            "The broker acts as master, but Tidemark accepts the offsets of another master",
             "Make sure that only one master has this brokerName."),
     NOT_PUBLISHING(
             "The master's offsets have not reached Tidemark for several seconds",
@@ -38,20 +38,20 @@ public enum Risk {
             "The plug-in cannot write tidemark.started, so it would take the offset file for an operator's",
             "Check the permissions and the free space of the broker's store."),
     LAGGING(
-            "The broker's log lacks messages that Tidemark's offsets depend on",
+            "The broker's commit log lacks messages that Tidemark's offsets depend on",
             "Let a slave catch up. If this lasts, check its replication, and that the broker has the right store."),
     OTHER_LOG(
-            "Tidemark's offsets refer to a message log that the broker does not have",
+            "Tidemark's offsets refer to another commit log than the broker's",
             "Check that the broker has the right store, and that a slave replicates from its master."),
     POP_RECORDS(
             "Tidemark's offsets depend on POP records that only the master has",
             "Set popConsumerKVServiceEnable=false, and restart the master."),
     UNCOPIED(
             "The slave has not copied a topic, group or consume mode that Tidemark's offsets depend on",
-            "This ends within a minute. If it lasts, check the slave's copies in its log, which the master's ACL may reject, or delete the offsets of a deleted group."),
+            "This ends within a minute. If it lasts, check in the slave's broker.log whether the master's ACL rejects it. If the group was deleted, delete its offsets."),
     REPLACED_FILE(
             "The broker's own offsets were edited, or were written or copied without the plug-in",
-            "Check that the master is attached. A slave then recovers within a minute."),
+            "Check that the master runs the plug-in, and reaches Tidemark. A slave then recovers within a minute."),
     DIVERGED(
             "Nothing shows whether the broker's or Tidemark's offsets of some groups were reset last",
             "This ends when the groups move on, or with the next copy from the master. To end it now, stop the slave, delete its"

@@ -16,6 +16,7 @@ import io.tidemark.broker.sync.term.Inbox;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.ServedOffsets;
 import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
@@ -126,6 +127,7 @@ final class Attachment {
             context.notices.send(tidemark);
             return pauseMillis;
         } catch (IOException e) {
+            status.diagnosis = Diagnosis.of(e);
             return retryLater(String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) {
             phase.failed();

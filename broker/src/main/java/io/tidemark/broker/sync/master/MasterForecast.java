@@ -57,8 +57,10 @@ final class MasterForecast {
         Claim claim = published;
         Saved file = saved;
         Long writtenNanos = status.writtenNanos;
-        if (status.state == Status.State.DETACHED || status.state == Status.State.FENCED) {
-            rehearsal.add(status.state == Status.State.FENCED ? Risk.FENCED : Risk.UNREACHABLE, status.cause);
+        if (status.state == Status.State.DETACHED) {
+            rehearsal.addFailure(status.diagnosis, status.cause);
+        } else if (status.state == Status.State.FENCED) {
+            rehearsal.add(Risk.FENCED, status.cause);
         } else if (claim == null || file == null || writtenNanos == null || store.mark.isReplaced()) {
             rehearsal.add(Risk.STARTING);
         } else if (environment.nanos() - writtenNanos >= SILENCE_NANOS) {

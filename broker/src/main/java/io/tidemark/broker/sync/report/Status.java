@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.report;
 
+import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.FeedPage;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -30,6 +31,9 @@ public final class Status {
 
     /** The error or the other broker that keeps the plug-in from working; "" if there is none. */
     public volatile String cause = "";
+
+    /** What the last failed request of a master points to. */
+    public volatile Diagnosis diagnosis = Diagnosis.OTHER;
 
     /** For how long a new master must watch a silent holder of the claim. That does not count against the attach timeout. */
     public volatile long watchNanos;

@@ -6,6 +6,7 @@ import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.FeedPage;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Row;
@@ -42,6 +43,7 @@ final class Follower {
     /** Why the last request failed; "" if it succeeded. */
     private volatile String failure = "";
 
+    private volatile Diagnosis diagnosis = Diagnosis.OTHER;
     private volatile long followedNanos;
 
     Follower(Environment environment, Tidemark tidemark, Standby standby) {
@@ -54,6 +56,10 @@ final class Follower {
 
     String failure() {
         return failure;
+    }
+
+    Diagnosis diagnosis() {
+        return diagnosis;
     }
 
     /** Returns the {@link #failure} once it has lasted longer than an election in Tidemark. */
@@ -73,6 +79,7 @@ final class Follower {
             followedNanos = environment.nanos();
             return Math.max(PAUSE_MILLIS, tidemark.pauseMillis());
         } catch (IOException e) {
+            diagnosis = Diagnosis.of(e);
             failure = String.valueOf(e.getMessage());
             retryMillis = Math.max(RETRY_MILLIS_MIN, Math.min(2 * retryMillis, RETRY_MILLIS_MAX));
             return retryMillis;

@@ -5,10 +5,13 @@ import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
+import io.tidemark.broker.sync.lineage.Checkpoint;
+import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
 import java.util.Collections;
+import java.util.List;
 
 /** Rehearses a slave's promotion. */
 final class SlaveForecast {
@@ -18,7 +21,7 @@ final class SlaveForecast {
     private SlaveForecast() {}
 
     /** Thread-safe. */
-    static void rehearse(OwnStore store, Standby standby, Rehearsal rehearsal) {
+    static void rehearse(OwnStore store, Standby standby, long firstLogEnd, Rehearsal rehearsal) {
         synchronized (standby) {
             Claim newest = standby.newestClaim();
             if (newest == null || standby.isClosed()) {
@@ -28,6 +31,9 @@ final class SlaveForecast {
             StoredState state = standby.state();
             long behindMillis = standby.behindMillis();
             if (state == null || behindMillis > BEHIND_MILLIS_MAX || state.claim.token != newest.token) {
+                if (isCatchingUp(store.log.end(), firstLogEnd, newest)) {
+                    rehearsal.add(Risk.LAGGING);
+                }
                 // Without a state, only a broker that has no message yet passes.
                 rehearsal.judge(store.evidence(newest));
             }
@@ -52,5 +58,13 @@ final class SlaveForecast {
                         .forEach(row -> rehearsal.countUnproven(store::ownOffset, state.rows.get(row.key()), row));
             }
         }
+    }
+
+    /** Whether the log has grown, but has not reached any checkpoint yet. Nothing then shows that it is another log. */
+    private static boolean isCatchingUp(long logEnd, long firstLogEnd, Claim newest) {
+        List<Checkpoint> checkpoints = Lineage.parse(newest.lineage).checkpoints;
+        return logEnd > firstLogEnd
+                && !checkpoints.isEmpty()
+                && checkpoints.stream().allMatch(checkpoint -> checkpoint.position > logEnd);
     }
 }

@@ -3,7 +3,6 @@ package io.tidemark.broker.sync.slave;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.forecast.Rehearsal;
-import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.journal.StandbyJournal;
 import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Lineage;
@@ -51,6 +50,9 @@ public final class SlaveTerm extends Term {
     private final SlaveQueries queries;
     private final ServedResets resets;
 
+    /** The end of the log when the broker became a slave. */
+    private final long firstLogEnd;
+
     /** The commits that have not been passed on: row name to queue id to offset. */
     private final Map<String, SortedMap<Integer, Long>> commits = new HashMap<>();
 
@@ -72,6 +74,7 @@ public final class SlaveTerm extends Term {
     public SlaveTerm(Context context, @Nullable Standby earlier, StandbyJournal journal) {
         super(context, new Status(Status.State.SLAVE, 0));
         this.journal = journal;
+        this.firstLogEnd = context.store.log.end();
         this.skipped = new SkippedPositions(context.logger, context.notices);
         this.standby = new Standby(context.store, context.environment, earlier == null ? null : earlier.state());
         this.follower = new Follower(context.environment, context.connect(), standby);
@@ -97,10 +100,10 @@ public final class SlaveTerm extends Term {
     @Override
     public void rehearse(Rehearsal rehearsal) {
         if (!follower.lastingFailure().isEmpty()) {
-            rehearsal.add(Risk.UNREACHABLE, follower.lastingFailure());
+            rehearsal.addFailure(follower.diagnosis(), follower.lastingFailure());
         }
         copies.check();
-        SlaveForecast.rehearse(context.store, standby, rehearsal);
+        SlaveForecast.rehearse(context.store, standby, firstLogEnd, rehearsal);
     }
 
     /** Reads the position from Tidemark into {@link #served}, unless Tidemark is unreachable or too many lookups are waiting. */
