@@ -146,6 +146,20 @@ class GroupLagTest {
     }
 
     @Test
+    void aQueueThatIsNewSinceTheLastReportIsNoReasonToDoubtThePlugin() {
+        GroupLagBody.Position known =
+                OlderLag.position("", "orders", 0, 1_000, false, TIME, GroupStatus.OK, 50L, 1_000L, 0L, 0L, 1L);
+        GroupLagBody.Position added =
+                OlderLag.position("", "orders", 1, 100, false, TIME, GroupStatus.OK, null, null, null, null, null);
+        GroupLagBody body = new GroupLagBody(BILLING, List.of(known, added), Map.of(), "", 0, List.of());
+        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());
+
+        assertThat(node.run("groups describe billing").err())
+                .contains("The lag of 1 queue is unknown")
+                .doesNotContain("plug-in");
+    }
+
+    @Test
     void listPassesItsFilterToTheNode() {
         reportsLag();
 

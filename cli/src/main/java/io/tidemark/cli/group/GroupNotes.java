@@ -14,6 +14,7 @@ import io.tidemark.core.report.ResetAdvice;
 import io.tidemark.core.report.Words;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The sentences below a group's positions: what its state means, and what to do next. */
@@ -55,6 +56,26 @@ record GroupNotes(Terminal terminal, Servers servers) {
 
     private static String rate(double perSecond) {
         return String.format(Locale.ROOT, perSecond >= 100 ? "%,.0f" : "%.1f", perSecond);
+    }
+
+    /** Doubts the plug-in only on a broker that has reported none of the group's queues. */
+    void unknownLag(List<PositionLag> shown, List<PositionLag> all) {
+        Set<String> reporting = all.stream()
+                .filter(position -> position.lag().isPresent())
+                .map(GroupNotes::broker)
+                .collect(Collectors.toSet());
+        List<PositionLag> unknown =
+                shown.stream().filter(position -> position.lag().isEmpty()).toList();
+        if (!unknown.stream().map(GroupNotes::broker).allMatch(reporting::contains)) {
+            terminal.say(LagCells.UNKNOWN);
+        } else if (!unknown.isEmpty()) {
+            terminal.say("The lag of " + ChangePlan.count(unknown.size(), "queue")
+                    + " is unknown, because the broker's last report does not have it. That is usual for a new queue.");
+        }
+    }
+
+    private static String broker(PositionLag position) {
+        return RowKey.broker(position.key().row());
     }
 
     /** Explains the columns that mqadmin does not have, or names differently. */

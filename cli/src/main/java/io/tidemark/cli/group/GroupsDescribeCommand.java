@@ -128,9 +128,7 @@ final class GroupsDescribeCommand implements Callable<Integer> {
             notes.total(lag.group());
             notes.followedReset(lag.positions());
             lag.nextSteps().forEach(notes::nextStep);
-            if (selected.stream().anyMatch(position -> position.lag().isEmpty())) {
-                terminal.say(LagCells.UNKNOWN);
-            }
+            notes.unknownLag(selected, lag.positions());
         }
         notes.queuesWithoutOffset(withoutOffset);
         if (output.forPeople() && !selected.isEmpty()) {

@@ -52,8 +52,8 @@ record FrozenOffsets() implements Scenario {
         stage.report().check("the lag is the broker's, although the stored offsets are old", () -> {
             Tidemark.awaitValue("the offsets", () -> broker.admin().offsets("current", "current"), Map.of(0, 510L));
             requireEqual("the stored offsets", stage.tidemark().offsets(broker, "current", "current"), Map.of(0, 10L));
-            groups.requireDescription("current", "lag of 0 messages");
-            groups.requireDescription("behind", "lag of 7 messages");
+            groups.requireDescription("current", "lag is 0 messages");
+            groups.requireDescription("behind", "lag is 7 messages");
         });
     }
 }

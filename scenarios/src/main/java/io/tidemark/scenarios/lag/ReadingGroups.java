@@ -144,11 +144,11 @@ final class ReadingGroups {
         });
         report.check("the messages on a broker that lacks the group are lag, and an alarm", () -> {
             awaitCause("extended", GroupStatus.STALLED, "group-missing");
-            groups.requireDescription("extended", "lag of 30 messages", "does not exist on " + second.name());
+            groups.requireDescription("extended", "lag is 30 messages", "does not exist on " + second.name());
         });
         report.check("a paused group is said to be paused", () -> {
             awaitCause("paused", GroupStatus.STOPPED, "paused");
-            groups.requireDescription("paused", "lag of 25 messages", "is paused");
+            groups.requireDescription("paused", "lag is 25 messages", "is paused");
         });
         report.check(
                 "the old offsets of a group that now broadcasts raise no alarm",
