@@ -71,6 +71,7 @@
         <logback.version>1.5.38</logback.version>
         <!-- Has CVE-2024-21489 (SECURITY.md). Take 1.6.31 or newer once its WebJar resolves. -->
         <uplot.version>1.6.30</uplot.version>
+        <marked.version>15.0.12</marked.version>
         <picocli.version>4.7.7</picocli.version>
         <jspecify.version>1.0.1</jspecify.version>
 
@@ -258,6 +259,11 @@
                 <groupId>org.webjars.npm</groupId>
                 <artifactId>uplot</artifactId>
                 <version>${uplot.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.webjars.npm</groupId>
+                <artifactId>marked</artifactId>
+                <version>${marked.version}</version>
             </dependency>
             <dependency>
                 <groupId>info.picocli</groupId>

@@ -55,6 +55,11 @@
             <groupId>org.webjars.npm</groupId>
             <artifactId>uplot</artifactId>
         </dependency>
+        <!-- JavaScript: renders the manual on the web page. -->
+        <dependency>
+            <groupId>org.webjars.npm</groupId>
+            <artifactId>marked</artifactId>
+        </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
@@ -213,6 +218,20 @@
         </dependency>
     </dependencies>
     <build>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+            </resource>
+            <!-- The web page shows the manual of its own release. -->
+            <resource>
+                <directory>../docs</directory>
+                <targetPath>io/tidemark/server/http/manual</targetPath>
+                <includes>
+                    <include>**/*.md</include>
+                    <include>images/*.png</include>
+                </includes>
+            </resource>
+        </resources>
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

@@ -148,6 +148,7 @@ final class NodeProcess {
                                         listener.localRequests(),
                                         settings.shown(),
                                         troubles::certificatesEndMillis,
+                                        health::whyNotReady,
                                         new BrokerNames(settings.brokerName()).told(""))),
                         settings.httpAuthentication()
                                 ? HttpAuthentication.byAccounts(listener.localRequests())

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** All below {@code /api/v1/}, see docs/reference/http.md. */
 public final class ApiResources {
@@ -34,6 +35,7 @@ public final class ApiResources {
             LocalRequests requests,
             List<ShownSetting> settings,
             LongSupplier certificatesEndMillis,
+            Supplier<String> whyNotReady,
             String defaultBroker) {
         RemotingResponses responses = new RemotingResponses(requests);
         ApiResources resources = new ApiResources(store, responses, settings);
@@ -41,7 +43,7 @@ public final class ApiResources {
         LagResources lag = new LagResources(responses, defaultBroker);
         HistoryResources history = new HistoryResources(responses, defaultBroker);
         return Map.<String, HttpResource>ofEntries(
-                Map.entry("/api/v1/cluster", new ClusterResource(store, certificatesEndMillis)),
+                Map.entry("/api/v1/cluster", new ClusterResource(store, certificatesEndMillis, whyNotReady)),
                 Map.entry("/api/v1/brokers", resources::brokers),
                 Map.entry("/api/v1/brokers/history/", history::eventsOfBroker),
                 Map.entry("/api/v1/verdicts", resources::verdicts),

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** {@code /api/v1/cluster}: the members as this node sees them, from cached values. */
@@ -18,8 +19,10 @@ final class ClusterResource implements HttpResource {
 
     private final OffsetStore store;
     private final LongSupplier certificatesEndMillis;
+    private final Supplier<String> whyNotReady;
 
-    ClusterResource(OffsetStore store, LongSupplier certificatesEndMillis) {
+    ClusterResource(OffsetStore store, LongSupplier certificatesEndMillis, Supplier<String> whyNotReady) {
+        this.whyNotReady = whyNotReady;
         this.store = store;
         this.certificatesEndMillis = certificatesEndMillis;
     }
@@ -28,6 +31,7 @@ final class ClusterResource implements HttpResource {
      * @param node the name of the responding node
      * @param version the version that the responding node runs
      * @param leader the leader's name, or "" if none is known
+     * @param ready as in {@code /health/ready}, like the next two. Behind a load balancer, that path may reach another node
      */
     private record Cluster(
             String node,
@@ -39,7 +43,10 @@ final class ClusterResource implements HttpResource {
             String tableHash,
             int formatLevel,
             long certificatesEndMillis,
-            List<Member> members) {}
+            List<Member> members,
+            boolean ready,
+            String why,
+            List<String> trouble) {}
 
     /**
      * @param role "" if the member has not reported one
@@ -70,6 +77,7 @@ final class ClusterResource implements HttpResource {
     public void get(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown();
         StoreStatus status = store.status();
+        String why = whyNotReady.get();
         reply.json(
                 200,
                 new Cluster(
@@ -82,7 +90,10 @@ final class ClusterResource implements HttpResource {
                         "%016x".formatted(status.table().hash()),
                         status.table().formatLevel(),
                         certificatesEndMillis.getAsLong(),
-                        members(status, store.figures())));
+                        members(status, store.figures()),
+                        why.isEmpty(),
+                        why,
+                        status.troubles()));
     }
 
     private static List<Member> members(StoreStatus status, StoreFigures figures) {

@@ -27,9 +27,13 @@ public final class HttpReply {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Lets a browser load and run only this node's files, and forbids framing by other sites. */
+    /**
+     * Lets a browser load and run only this node's files, and forbids framing by other sites. The hash is that of the one inline
+     * script of index.html.
+     */
     private static final String CONTENT_SECURITY_POLICY =
-            "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+            "default-src 'self'; script-src 'self' 'sha256-oGKgPRxN9PvlYzkSrHTgemJRs1Y1Zlbwi5KIZo7DpY0=';"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     /** Timeout for the client to read a response, in seconds. */
     private static final int WRITE_SECONDS_MAX = 30;

@@ -36,7 +36,8 @@ public record HttpRequest(String path, String name, Map<String, String> fields, 
     static HttpRequest of(String target) {
         URI uri;
         try {
-            uri = new URI(target);
+            // A proxy that removes a prefix may leave two slashes, after which URI expects a host.
+            uri = new URI(target.replaceFirst("^//+", "/"));
         } catch (URISyntaxException e) {
             throw new InvalidFieldException("path", "path: " + e.getReason());
         }

@@ -85,7 +85,9 @@ final class HttpRouter {
         if (parent != null) {
             parent.get(request.named(path.substring(nameAt)), reply);
         } else {
-            reply.error(404, "there is no such path; docs/reference/http.md lists them");
+            reply.error(
+                    404,
+                    "there is no such path; docs/reference/http.md lists them. A reverse proxy must remove its own prefix");
         }
     }
 }

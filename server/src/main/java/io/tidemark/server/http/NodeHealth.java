@@ -83,7 +83,7 @@ public final class NodeHealth {
     }
 
     /** Returns why the node is not ready, or "" if it is. */
-    String whyNotReady() {
+    public String whyNotReady() {
         if (!broken.isEmpty()) {
             return broken;
         }

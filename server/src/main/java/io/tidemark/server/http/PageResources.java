@@ -3,14 +3,17 @@ package io.tidemark.server.http;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the web page at {@code /} and its files under {@code /page/}. The files come from the resource folder
- * {@code page} next to this class, and from the WebJar of uPlot, which draws the charts.
+ * Serves the web page at {@code /}, its files under {@code /page/}, and the manual's files under {@code /manual/}. They come from
+ * the resource folders of those names next to this class, and from the WebJars of uPlot, which draws the charts, and of marked,
+ * which renders the manual.
  */
 public final class PageResources {
 
@@ -19,41 +22,49 @@ public final class PageResources {
             "html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
-            "svg", "image/svg+xml");
+            "svg", "image/svg+xml",
+            "md", "text/markdown; charset=utf-8",
+            "png", "image/png");
 
-    private final String charts;
+    private static final List<String> MANUAL_FOLDERS =
+            List.of("", "images/", "internals/", "operating/", "reference/", "using/");
 
-    private PageResources(String charts) {
-        this.charts = charts;
-    }
+    private PageResources() {}
 
     /** Returns the page and its files by path. */
     public static Map<String, HttpResource> all() {
-        PageResources resources = new PageResources("/META-INF/resources/webjars/uplot/" + uPlotVersion() + "/dist/");
-        return Map.of(
-                "/", (request, reply) -> resources.file("index.html", reply),
-                "/page/", (request, reply) -> resources.file(request.name(), reply));
+        List<String> page = List.of("page/", webJar("uplot") + "dist/", webJar("marked") + "lib/");
+        Map<String, HttpResource> resources = new HashMap<>();
+        resources.put("/", (request, reply) -> file(page, "index.html", reply));
+        resources.put("/page/", (request, reply) -> file(page, request.name(), reply));
+        for (String folder : MANUAL_FOLDERS) {
+            resources.put(
+                    "/manual/" + folder, (request, reply) -> file(List.of("manual/" + folder), request.name(), reply));
+        }
+        return Map.copyOf(resources);
     }
 
-    /** Reads uPlot's version, which is part of the WebJar's folder name, so that only pom.xml has to state it. */
-    private static String uPlotVersion() {
-        String file = "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
+    /** Returns a WebJar's folder. Reads the version in its name, so that only pom.xml has to state it. */
+    private static String webJar(String name) {
+        String file = "/META-INF/maven/org.webjars.npm/" + name + "/pom.properties";
         try (InputStream in = PageResources.class.getResourceAsStream(file)) {
             if (in == null) {
-                throw new IllegalStateException("uplot's WebJar is not on the class path: there is no " + file);
+                throw new IllegalStateException(name + "'s WebJar is not on the class path: there is no " + file);
             }
             Properties properties = new Properties();
             properties.load(in);
-            return Objects.requireNonNull(properties.getProperty("version"), file + " has no version property");
+            String version =
+                    Objects.requireNonNull(properties.getProperty("version"), file + " has no version property");
+            return "/META-INF/resources/webjars/" + name + "/" + version + "/";
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }
     }
 
     /** @param name the last segment of the path, so it contains no '/' */
-    private void file(String name, HttpReply reply) throws IOException {
+    private static void file(List<String> folders, String name, HttpReply reply) throws IOException {
         String contentType = CONTENT_TYPES.get(name.substring(name.lastIndexOf('.') + 1));
-        try (InputStream file = contentType == null ? null : open(name)) {
+        try (InputStream file = contentType == null ? null : open(folders, name)) {
             if (contentType == null || file == null) {
                 reply.error(404, "the page has no such file");
             } else {
@@ -62,8 +73,13 @@ public final class PageResources {
         }
     }
 
-    private @Nullable InputStream open(String name) {
-        InputStream own = PageResources.class.getResourceAsStream("page/" + name);
-        return own != null ? own : PageResources.class.getResourceAsStream(charts + name);
+    private static @Nullable InputStream open(List<String> folders, String name) {
+        for (String folder : folders) {
+            InputStream file = PageResources.class.getResourceAsStream(folder + name);
+            if (file != null) {
+                return file;
+            }
+        }
+        return null;
     }
 }

@@ -26,7 +26,10 @@ final class ActivityResource implements HttpResource {
         this.requests = requests;
     }
 
-    /** @param timeMillis the time of the sample, in epoch milliseconds */
+    /**
+     * @param timeMillis the time of the sample, in epoch milliseconds
+     * @param node the responding node. Only samples of the same node can be compared
+     */
     private record Activity(
             long timeMillis,
             long changedPositions,
@@ -34,7 +37,8 @@ final class ActivityResource implements HttpResource {
             long reads,
             long requests,
             long errors,
-            Histogram commitSeconds) {}
+            Histogram commitSeconds,
+            String node) {}
 
     private record Histogram(long count, List<Bucket> buckets) {}
 
@@ -53,7 +57,8 @@ final class ActivityResource implements HttpResource {
                         meters.reads(),
                         requests.completed(),
                         requests.errors(),
-                        histogram(meters.commitTimes())));
+                        histogram(meters.commitTimes()),
+                        store.status().nodeId()));
     }
 
     private static Histogram histogram(Timer timer) {

@@ -67,7 +67,8 @@ class IncidentPageTest {
                         .contains("audit\tDead letters\t");
             });
             assertThat(browser.text("#groups .choices").lines()).contains("All 2", "With warnings 1", "OK 0", "Idle 0");
-            assertThat(browser.text("#verdict-groups").lines()).containsExactly("1 stalled", "1 with dead letters");
+            assertThat(browser.text("#verdict-groups").lines())
+                    .containsExactly("1 stalled group", "1 group with dead letters");
             browser.show(URI.create(page + "#group=billing"));
             await().atMost(ClusterNode.PATIENCE).untilAsserted(() -> {
                 reportStuckQueue(client, token, sequence.incrementAndGet());
@@ -85,7 +86,7 @@ class IncidentPageTest {
 
             browser.awaitText("#events", "tidemark undo " + reset);
             assertThat(browser.text("#events tbody tr"))
-                    .contains("Reset", "orders queue 0: 1,500 → 1,000", "from 127.0.0.1", REASON);
+                    .contains("Reset", "orders queue 0: offset 1,500 → 1,000", "from 127.0.0.1", REASON);
             assertThat(browser.evaluate("return document.querySelectorAll('#events :is(img, b)').length")
                             .asInt())
                     .isZero();

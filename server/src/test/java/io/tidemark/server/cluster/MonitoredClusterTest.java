@@ -139,7 +139,7 @@ class MonitoredClusterTest {
                         Prometheus.watching(cluster.nodes(), authority.certificate(), directory.resolve("prometheus"));
                 Browser browser = Browser.open()) {
             browser.show(URI.create("https://" + witness.httpAddress() + "/#view=cluster"));
-            browser.awaitText("#headline", "The cluster is healthy");
+            browser.awaitText("#headline", "offsets can be saved");
             awaitLeaderOn(browser, cluster, cluster.nodes());
             prometheus.awaitTargets(3);
             long token = claimBroker(leader);
@@ -147,7 +147,7 @@ class MonitoredClusterTest {
             browser.awaitText("#verdict-brokers", "to fix now");
 
             leader.kill();
-            browser.awaitText("#headline", "nodes and groups need attention");
+            browser.awaitText("#verdict[data-level=warning] #verdict-groups", "1 stalled group");
             browser.awaitText("#findings", leader + " is not responding");
             awaitLeaderOn(browser, cluster, cluster.others(leader));
             prometheus.awaitAlert("TidemarkNodeDown", leader);
@@ -277,7 +277,8 @@ class MonitoredClusterTest {
     private static void awaitLeaderOn(Browser browser, LocalCluster cluster, List<ClusterNode> running) {
         await("the page names the leader")
                 .atMost(ClusterNode.PATIENCE)
-                .until(() -> browser.text("#summary").startsWith(cluster.awaitLeaderAmong(running) + " is the leader"));
+                .until(() -> browser.text("#cluster-standing")
+                        .startsWith(cluster.awaitLeaderAmong(running) + " is the leader"));
     }
 
     private void awaitMember(ClusterNode witness, ClusterNode member, String shown) {

@@ -46,6 +46,7 @@ class ApiResourcesTest {
                         served.listener.localRequests(),
                         List.of(new ShownSetting("nodeId", "n1", true)),
                         () -> 0,
+                        () -> "",
                         "broker-a"),
                 new Troubles());
         client = new HttpTestClient(listener.address());

@@ -96,11 +96,12 @@ class GroupViewsTest extends PageInBrowser {
         browser.awaitText("#events .message", "History is incomplete");
         browser.awaitText("#chart-limits", "History is incomplete");
         assertThat(browser.text("#events tr[data-key='9']"))
-                .contains("3. Backward move", "orders queue 0: 5 → 1", "a consumer or broker")
+                .contains("3. Backward move", "orders queue 0: offset 5 → 1", "a consumer or broker")
                 .doesNotContain("tidemark undo");
         assertThat(browser.text("#events tr[data-key='8']")).contains("2. Undo of revision 6", "tidemark undo 8");
         assertThat(browser.text("#events tr[data-key='7']"))
-                .contains("1. Import", "1 position created, 1 position forward by 85 messages", "undone by revision 8");
+                .contains(
+                        "1. Import", "1 offset created, 1 offset moved forward by 85 messages", "undone by revision 8");
         assertThat(browser.text("#bookmarks code"))
                 .isEqualTo("tidemark offsets reset --group 'a|b' --all-topics --to-bookmark release");
     }

@@ -78,7 +78,7 @@ class HttpAuthenticationTest {
 
         LocalRequests requests = served.listener.localRequests();
         Map<String, HttpResource> resources = new HashMap<>(PageResources.all());
-        resources.putAll(ApiResources.of(served.store, requests, List.of(), () -> 0, "broker-a"));
+        resources.putAll(ApiResources.of(served.store, requests, List.of(), () -> 0, () -> "", "broker-a"));
         metrics.watchGroups(served.lag);
         resources.putAll(metrics.resources(served.store, access));
         for (String path : List.of("/health/live", "/health/ready")) {

@@ -21,14 +21,14 @@ class PageBannerTest extends PageInBrowser {
 
         show("#view=cluster");
 
-        browser.awaitText("#headline", "groups need attention");
+        browser.awaitText("#headline", "Some messages are not being consumed by 3 groups");
         assertThat(attribute("#verdict", "data-level")).isEqualTo("warning");
-        assertThat(browser.text("#verdict-groups").lines()).containsExactly("2 stalled", "1 stopped");
+        assertThat(browser.text("#verdict-groups").lines()).containsExactly("2 stalled groups", "1 stopped group");
         click("#verdict-groups a");
         browser.awaitText("#groups .choices [aria-current]", "Stalled 2");
 
         page.respond(Map.of("/api/v1/lag", listing(group("a", OK))));
-        browser.awaitText("#headline", "The cluster is healthy");
+        browser.awaitText("#headline", "offsets can be saved");
         assertThat(browser.text("#verdict-groups")).isEmpty();
     }
 
@@ -39,7 +39,8 @@ class PageBannerTest extends PageInBrowser {
         show("#view=cluster");
 
         browser.awaitText("#summary", "may not list all groups");
-        assertThat(browser.text("#headline")).isEqualTo("The nodes are healthy; the groups are not checked");
+        assertThat(browser.text("#headline"))
+                .isEqualTo("The state of consumers is unknown: the groups are not checked");
         assertThat(attribute("#verdict", "data-level")).isEqualTo("unknown");
     }
 
@@ -52,7 +53,7 @@ class PageBannerTest extends PageInBrowser {
                 listing(group("old", STOPPED).put("movedMillis", 1).put("expired", 5))));
         show("");
         browser.awaitText("#overview-groups", "old");
-        browser.awaitText("#headline", "a is protected");
+        browser.awaitText("#headline", "Consumers' offsets are protected in a failover");
         assertThat(attribute("#verdict", "data-level")).isEqualTo("well");
     }
 }

@@ -28,7 +28,8 @@ class PageBrokersTest extends PageInBrowser {
 
         show("");
 
-        browser.awaitText("#headline", "c is unprotected, the state of b is unknown, a is protected");
+        browser.awaitText("#headline", "Consumers' offsets are not protected in a failover of c");
+        assertThat(browser.text("#summary")).startsWith("c is unprotected, the state of b is unknown, a is protected.");
         assertThat(browser.text("#verdict-brokers").lines()).containsExactly("3 things to fix now");
         click("#verdict-brokers a");
         browser.awaitText("#fixes", "<b>It\\u202e lags.</b>");
@@ -52,7 +53,7 @@ class PageBrokersTest extends PageInBrowser {
 
         show("#view=brokers");
 
-        browser.awaitText("#verdict[data-level=well] #headline", "2 brokers are protected");
+        browser.awaitText("#verdict[data-level=well] #headline", "offsets are protected in a failover");
         browser.awaitText("#broker-status", "Protected with 2 things to fix");
         assertThat(browser.text("#protection [data-key=a]")).contains("with 2 things to fix");
         assertThat(browser.text("#protection [data-key=b]")).doesNotContain("to fix");
@@ -69,7 +70,7 @@ class PageBrokersTest extends PageInBrowser {
         show("#view=brokers");
 
         browser.awaitText("#broker-status", "Not covered");
-        browser.awaitText("#verdict[data-level=well] #headline", "b is not covered, a is observing");
+        browser.awaitText("#verdict[data-level=well] #headline", "Consumers run as without Tidemark");
         assertThat(browser.text("#protection [data-key=a]")).contains("Observing");
         assertThat(browser.text("#protection [data-key=b]")).doesNotContain("Observing");
 

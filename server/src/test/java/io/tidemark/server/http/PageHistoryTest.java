@@ -34,7 +34,7 @@ class PageHistoryTest extends PageInBrowser {
                 .contains("Reset", "5 → 1,301", "no account", "from 10.0.0.9", "tidemark undo 9");
         assertThat(attribute("#changes tr[data-key='9'] a", "href")).isEqualTo("#group=mail");
         assertThat(browser.text("#changes tr[data-key='8']"))
-                .contains("2 positions back by 8 messages", "also 1 position of other groups", "audit, billing");
+                .contains("2 offsets moved back by 8 messages", "also 1 queue of other groups", "audit, billing");
     }
 
     @Test

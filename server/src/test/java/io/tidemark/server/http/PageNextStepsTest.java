@@ -27,7 +27,8 @@ class PageNextStepsTest extends PageInBrowser {
                 .put("client", "it's\u202e$(id)")
                 .put("clientAddress", "10.0.0.5:41000")
                 .put("skipRepeats", 9)
-                .put("queueStart", 5_000);
+                .put("queueStart", 5_000)
+                .put("lag", 911);
         serve(group("a|b", STALLED).put("consumers", 2), stuck, position("", 0, OK));
 
         show("#group=a%7Cb");
@@ -88,7 +89,7 @@ class PageNextStepsTest extends PageInBrowser {
 
         show("#group=g");
 
-        browser.awaitText("#verdict-groups", "1 with messages in removed queues");
+        browser.awaitText("#verdict-groups", "1 group with messages in removed queues");
         browser.awaitText("#steps", "removed queues (orders");
         assertThat(browser.text("#positions tbody")).contains("Removed queues", "20 stranded");
         assertThat(commands()).containsExactly("tidemark offsets delete --group g --topic old --all-brokers");
@@ -120,11 +121,14 @@ class PageNextStepsTest extends PageInBrowser {
 
         show("#view=groups");
 
-        browser.awaitText("#verdict-groups", "3 unknown");
+        browser.awaitText("#verdict-groups", "3 groups with unknown status");
         browser.awaitText("#groups tbody", "billing\tUnknown was stalled\t");
         assertThat(browser.text("#groups tbody")).contains("audit\tUnknown was OK\t", "mail\tUnknown\t");
         assertThat(browser.text("#groups .choices")).startsWith("All\nUnknown 3\nStalled 1");
         assertNothingIsGreen("#groups");
+        assertThat(browser.text("#headline"))
+                .as("no last status as a fact")
+                .isEqualTo("Consumer groups need attention");
 
         click("[data-group=billing] a");
 
@@ -141,7 +145,7 @@ class PageNextStepsTest extends PageInBrowser {
 
         show("#view=groups");
 
-        browser.awaitText("#verdict-groups", "1 with dead letters");
+        browser.awaitText("#verdict-groups", "1 group with dead letters");
         browser.awaitText("#groups tbody", "mail\tDead letters\t");
         assertThat(browser.text("#groups [data-title='Dead letters']").lines()).containsExactly("1,296", "60 per min");
         assertNothingIsGreen("#groups tbody");
@@ -159,7 +163,7 @@ class PageNextStepsTest extends PageInBrowser {
 
         show("#view=groups");
 
-        browser.awaitText("#verdict-groups", "1 with expired messages");
+        browser.awaitText("#verdict-groups", "1 group with expired messages");
         browser.awaitText("#groups tbody", "300 expired");
         assertNothingIsGreen("#groups tbody");
 
@@ -175,7 +179,7 @@ class PageNextStepsTest extends PageInBrowser {
 
         show("#group=audit");
 
-        browser.awaitText("#headline", "The cluster is healthy");
+        browser.awaitText("#headline", "offsets can be saved");
         browser.awaitText("#group-facts", "7 dead letters in total");
         assertThat(browser.text("#group")).doesNotContain("Next steps", "Consumer\n");
     }
@@ -188,7 +192,7 @@ class PageNextStepsTest extends PageInBrowser {
 
         show("");
 
-        browser.awaitText("#verdict-groups", "1 with a lost reset");
+        browser.awaitText("#verdict-groups", "1 group with a lost reset");
         browser.awaitText("#overview .figures", "Groups that need attention\n1 of 1");
         assertNothingIsGreen("#overview-groups");
     }
@@ -201,7 +205,7 @@ class PageNextStepsTest extends PageInBrowser {
         show("#group=g");
 
         browser.awaitText("#group .figures", "4 min at these rates");
-        assertThat(browser.text("#group .figures")).contains("in\n20 per second", "out\n25.5 per second");
+        assertThat(browser.text("#group .figures")).contains("produced\n20 per second", "consumed\n25.5 per second");
 
         serve(group.put("outPerSecond", 20), position("", 0, OK));
         browser.awaitText("#group .figures", "Keeps up");

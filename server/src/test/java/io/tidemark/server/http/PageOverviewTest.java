@@ -41,7 +41,7 @@ class PageOverviewTest extends PageInBrowser {
 
         browser.awaitText("#overview .figures", "Brokers protected\n2 of 2");
         browser.awaitText("#overview .figures", "Groups that need attention\n1 of 2");
-        browser.awaitText("#overview .figures", "Nodes responding\n1 of 1");
+        browser.awaitText("#overview .figures", "Tidemark nodes responding\n1 of 1");
         browser.awaitText("#overview-changes", "broker-a failed over from h1:1 to h2:1; 24 repeats avoided");
         assertThat(browser.text("#overview .figures"))
                 .contains("340 messages", "On b, if all consumers restart; 7 if they keep running")
@@ -65,7 +65,7 @@ class PageOverviewTest extends PageInBrowser {
     void pilotSaysInTheBannerThatItOnlyObserves() throws Exception {
         page.respond(Map.of("/api/v1/report", verdicts(observer("a"))));
         show("");
-        browser.awaitText("#headline", "a is observing");
+        browser.awaitText("#headline", "Consumers run as without Tidemark, which only observes");
     }
 
     @ParameterizedTest
@@ -115,7 +115,7 @@ class PageOverviewTest extends PageInBrowser {
         "#sort=lag, groups, Groups",
         "#view=brokers&broker=a, brokers, Brokers",
         "#view=changes&range=6h, changes, Changes",
-        "#view=cluster, cluster, Cluster"
+        "#view=cluster, cluster, Nodes"
     })
     void sharedLinkOpensItsView(String link, String view, String tab) throws Exception {
         show(link);

@@ -34,7 +34,10 @@ class PageReportTest extends PageInBrowser {
         browser.awaitText("#report-conclusion", "Switch to the full mode");
         browser.awaitText("#report-failovers", "No failover or restart is recorded.");
         assertThat(browser.text("#report-brokers [data-key=a]"))
-                .contains("7 → 0", "340 → 3\npeak 680 on Jan 1", "last 3 hours");
+                .contains(
+                        "7 messages without Tidemark, 0 with it",
+                        "340 messages without Tidemark, 3 with it\npeak without it: 680 on Jan 1",
+                        "last 3 hours");
         assertThat(browser.text("#report-brokers [data-key=c]")).contains("Not covered");
         assertThat(keys("#report-groups")).hasSize(10);
         assertThat(browser.text("#report-fixes"))

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PageResourcesTest {
 
     /** What a file of the page names to be loaded with it: in HTML by its path, in a module beside itself. */
-    private static final Pattern LOADED = Pattern.compile("(?:(?:href|src)=\"/page/|from \"\\./)([^\"]+)\"");
+    private static final Pattern LOADED = Pattern.compile("(?:(?:href|src)=\"page/|from \"\\./)([^\"]+)\"");
 
     HttpListener listener;
     HttpTestClient client;
@@ -75,6 +75,18 @@ class PageResourcesTest {
         assertThat(seen).contains("page.css", "page.js", "icon.svg", "rows.js", "uPlot.esm.js", "uPlot.min.css");
     }
 
+    /** With {@code location /tidemark}, nginx leaves the slash that follows the prefix in the path. */
+    @ParameterizedTest
+    @ValueSource(strings = {"//", "//page/page.js"})
+    void doubledSlashOfAProxyIsIgnored(String path) throws Exception {
+        assertThat(client.get(path).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void prefixThatAProxyHasLeftInThePathIsExplained() throws Exception {
+        assertThat(client.get("/tidemark/").body()).contains("reverse proxy must remove");
+    }
+
     private static Set<String> named(String text) {
         return new HashSet<>(LOADED.matcher(text)
                 .results()
@@ -91,7 +103,9 @@ class PageResourcesTest {
                 "/page/..%2FPageResources.class",
                 "/page/%2e%2e/page/page.js",
                 "/page/uPlot.d.ts",
-                "/page/dist/uPlot.esm.js"
+                "/page/dist/uPlot.esm.js",
+                "/manual/..%2Fpage/page.js",
+                "/manual/using/nothing.md"
             })
     void nothingElseOfTheClassPathIsShown(String path) throws Exception {
         assertThat(client.get(path).statusCode()).isEqualTo(404);

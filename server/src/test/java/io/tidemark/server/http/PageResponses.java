@@ -110,7 +110,7 @@ final class PageResponses {
     /** Returns a broker that only observes, and would be protected in full mode. */
     static ObjectNode observer(String broker) {
         ObjectNode judged = verdict(broker, "UNPROTECTED", "It observes.");
-        ((ObjectNode) judged.get("members").get(0)).put("kind", "observing");
+        ((ObjectNode) judged.get("members").get(0)).put("kind", "observing").put("mode", "observe");
         return judged.put("kind", "observing").put("observing", true).put("wouldBeProtected", true);
     }
 

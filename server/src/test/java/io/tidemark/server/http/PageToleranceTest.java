@@ -21,13 +21,13 @@ class PageToleranceTest extends PageInBrowser {
 
     private static final String FULL = NodeWarnings.logDiskFull(16, "/log");
     private static final String STALLED = NodeWarnings.logStalled("/log");
-    private static final String MAY_STOP = "the loss of one may stop all commits";
+    private static final String MAY_STOP = "the loss of one may stop Tidemark from saving offsets";
 
     @Test
     void aWarningBeforeADiskIsFullCostsNoTolerance() throws Exception {
         showCluster(List.of(), peer("n2", "FOLLOWER", 0, NodeWarnings.logDiskFilling(1 << 29, 16, "/log")), healthy());
 
-        browser.awaitText("#summary", "tolerates the loss of 1 voter");
+        browser.awaitText("#summary", "tolerates the loss of 1 node");
         browser.awaitText("#verdict", "512 MiB are free");
     }
 
@@ -48,12 +48,13 @@ class PageToleranceTest extends PageInBrowser {
     @Test
     void theSummaryIsAFailureWhileNoWriteCanSucceed() throws Exception {
         showCluster(List.of(FULL), peer("n2", "FOLLOWER", 0), healthy());
-        browser.awaitText("#summary", "full on the leader n1");
+        browser.awaitText("#summary", "full on node n1");
         assertThat(attribute("#verdict", "data-level")).isEqualTo("failure");
 
         showCluster(List.of(), peer("n2", "FOLLOWER", 0, STALLED), peer("n3", "FOLLOWER", 0, STALLED));
         browser.awaitText("#summary", "none is stored on n2, n3");
-        assertThat(browser.text("#headline")).isEqualTo("Nothing can be committed");
+        assertThat(browser.text("#headline"))
+                .isEqualTo("Brokers keep serving consumers, but Tidemark cannot save offsets");
     }
 
     private static Peer healthy() {

@@ -24,6 +24,7 @@ final class ServedPage implements AutoCloseable {
     private final Map<String, HttpResource> resources = new HashMap<>(PageResources.all());
     private HttpListener listener;
     private final int port;
+    private volatile String whyNotReady = "";
 
     ServedPage() throws Exception {
         served = ServedStore.withDefaults();
@@ -37,9 +38,8 @@ final class ServedPage implements AutoCloseable {
                 TableSummary.EMPTY,
                 List.of(new StoreStatus.Member("n1", "127.0.0.1:10912", true, "127.0.0.1:10911")),
                 List.of()));
-        resources.putAll(
-                ApiResources.of(served.store, served.listener.localRequests(), List.of(), () -> 0, "broker-a"));
-        resources.put("/health/ready", (request, reply) -> reply.json(200, Map.of("ready", true)));
+        resources.putAll(ApiResources.of(
+                served.store, served.listener.localRequests(), List.of(), () -> 0, () -> whyNotReady, "broker-a"));
         resources.put(
                 "/api/v1/activity",
                 (request, reply) -> reply.json(
@@ -77,6 +77,14 @@ final class ServedPage implements AutoCloseable {
         serve(path, (request, reply) -> reply.error(status, why));
     }
 
+    void notReady(String why) {
+        whyNotReady = why;
+    }
+
+    URI address(String target) {
+        return URI.create("http://127.0.0.1:" + port + target);
+    }
+
     void stop() {
         listener.close();
     }
@@ -89,7 +97,7 @@ final class ServedPage implements AutoCloseable {
     void show(Browser browser, String view) throws IOException {
         // A URL that differs only in its fragment would not reload the page.
         browser.show(URI.create("about:blank"));
-        browser.show(URI.create("http://127.0.0.1:" + port + "/" + view));
+        browser.show(address("/" + view));
     }
 
     void commit(CommitOffsetsBody.Builder batch) throws Exception {

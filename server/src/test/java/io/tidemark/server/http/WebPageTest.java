@@ -55,7 +55,7 @@ class WebPageTest extends PageInBrowser {
         assertThat(browser.text("#lag-value")).isEqualTo("unknown");
         assertThat(browser.text("#group .unknown-lag")).contains("broker plug-in");
         browser.awaitText("#events", "tidemark cluster upgrade");
-        browser.awaitText("#traffic-value", "in unknown, out 0");
+        browser.awaitText("#traffic-value", "produced unknown, consumed 0");
     }
 
     @Test
@@ -148,11 +148,11 @@ class WebPageTest extends PageInBrowser {
     @Test
     void aNodeThatFallsSilentIsNamedUntilItRespondsAgain() throws Exception {
         show("");
-        browser.awaitText("#headline", "The cluster is healthy");
+        browser.awaitText("#headline", "offsets can be saved");
         page.stop();
-        browser.awaitText("#headline", "n1 is not responding");
+        browser.awaitText("#headline", "the page cannot reach node n1");
         page.start();
-        browser.awaitText("#headline", "The cluster is healthy");
+        browser.awaitText("#headline", "offsets can be saved");
     }
 
     @Test
@@ -161,11 +161,11 @@ class WebPageTest extends PageInBrowser {
         JsonNode verdict = browser.evaluate("""
                 const {judge} = await import("/page/verdict.js");
                 const member = {name: "n1", voter: true, reachable: true, trouble: [], behind: 0};
-                return judge({node: "n1", leader: "", members: [member]}, {ready: true});
+                return judge({node: "n1", leader: "", members: [member], ready: true});
                 """);
         assertThat(verdict.path("level").asText()).isEqualTo("warning");
-        assertThat(verdict.path("headline").asText()).isEqualTo("A leader is being elected");
-        assertThat(verdict.path("summary").asText()).isEqualTo("1 of 1 members are responding.");
+        assertThat(verdict.path("headline").asText()).endsWith("saving offsets pauses while another node takes over");
+        assertThat(verdict.path("summary").asText()).isEqualTo("The Tidemark node is responding.");
     }
 
     @Test

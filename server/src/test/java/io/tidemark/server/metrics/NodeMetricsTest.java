@@ -82,7 +82,8 @@ class NodeMetricsTest {
                     .hasValue("text/plain; version=0.0.4; charset=utf-8");
             assertThat(client.get("/api/v1/activity").body())
                     .contains("\"commits\":5,\"reads\":0,\"requests\":4,\"errors\":1,\"commitSeconds\":{\"count\":1,")
-                    .contains("{\"le\":0.016,\"count\":0},{\"le\":0.032,\"count\":1}");
+                    .contains("{\"le\":0.016,\"count\":0},{\"le\":0.032,\"count\":1}")
+                    .contains("\"node\":");
         }
     }
 

@@ -7,6 +7,17 @@ export function commitsPerSecond(before, now) {
     return seconds > 0 && commits >= 0 ? commits / seconds : null;
 }
 
+/** Adds up the latency histograms of several nodes' samples. */
+export function sumOf(samples) {
+    const total = (countOf) => samples.reduce((sum, {commitSeconds: histogram}) => sum + countOf(histogram), 0);
+    return {
+        commitSeconds: {
+            count: total(({count}) => count),
+            buckets: samples[0].commitSeconds.buckets.map(({le}, i) => ({le, count: total(({buckets}) => buckets[i].count)})),
+        },
+    };
+}
+
 /**
  * Estimates a percentile of commit latency, in seconds, from the histogram buckets; null if there were no commits.
  *

@@ -6,15 +6,17 @@
  * search, topic, broker, idle, status, sort, after: which groups are listed.
  * group: the open group, or ""; show, order, cursor: which of its positions are listed.
  * range: the time range of the charts or changes.
+ * page, section: the place in the manual.
  */
 
 /** The views and their titles, in the order of the navigation. */
 export const VIEWS = new Map([
-    ["", "Overview"], ["groups", "Groups"], ["brokers", "Brokers"], ["changes", "Changes"], ["report", "Report"], ["cluster", "Cluster"],
+    ["", "Overview"], ["groups", "Groups"], ["brokers", "Brokers"], ["changes", "Changes"], ["report", "Report"], ["cluster", "Nodes"],
+    ["manual", "Manual"],
 ]);
 
 const LIST_NAMES = ["search", "topic", "broker", "idle", "status", "sort", "after"];
-const NAMES = ["view", ...LIST_NAMES, "group", "show", "order", "cursor", "range"];
+const NAMES = ["view", ...LIST_NAMES, "group", "show", "order", "cursor", "range", "page", "section"];
 
 /** Other values of "show" that shared links contain. */
 const SHOW_ALIASES = new Map([["back", "rewound"], ["held", ""]]);
@@ -41,6 +43,11 @@ export function listOf(view) {
 export function hrefOf(view) {
     const fields = view.view === "groups" && impliesGroups(view) ? {...view, view: ""} : view;
     return `#${new URLSearchParams(Object.entries(fields).filter(([, value]) => value !== ""))}`;
+}
+
+/** Returns the URL fragment of a place in the manual. */
+export function manualHref(page, section = "") {
+    return hrefOf({view: "manual", page, section});
 }
 
 function impliesGroups(view) {

@@ -1,7 +1,7 @@
 /** Each broker's state, the things to fix, and the details of one broker: the one in the URL, or else the worst. */
 
 import {BROKERS, FAILOVERS, failoversOf, FIXES, noReport, stateCell} from "./protection.js";
-import {fillSteps, fillTable, setText} from "./rows.js";
+import {fillSteps, fillTable, setBadge, setText} from "./rows.js";
 import {label, latency} from "./words.js";
 import {PagedTable} from "./paged-table.js";
 
@@ -46,8 +46,7 @@ function showBroker(broker) {
     const {text, sign, note} = stateCell(broker);
     const [state, caveat] = document.getElementById("broker-status").children;
     setText(document.getElementById("broker-title"), broker.broker);
-    state.dataset.sign = sign;
-    setText(state, text);
+    setBadge(state, {text, sign});
     setText(caveat, note);
     fillSteps(document.getElementById("broker-facts"), broker.sentences.map((sentence) => ({text: sentence})));
     document.getElementById("replicas").hidden = broker.members.length === 0;

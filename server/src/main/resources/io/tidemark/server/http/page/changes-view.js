@@ -29,7 +29,7 @@ export class ChangesView {
         const sinceMillis = Date.now() + this.#clockDifference - range.millis;
         let history;
         try {
-            history = await withFailovers(await askEvents("/api/v1/history", {sinceMillis}, signal), {sinceMillis}, signal);
+            history = await withFailovers(await askEvents("api/v1/history", {sinceMillis}, signal), {sinceMillis}, signal);
         } catch (failure) {
             if (!signal.aborted) {
                 setText(this.#section.querySelector(".message"), `History is not available: ${failure.message}`);

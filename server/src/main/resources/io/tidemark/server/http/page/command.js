@@ -1,17 +1,17 @@
-/** A command line with a button that copies it. */
+/** Command lines with a button that copies them. */
 
 import {visible} from "./text.js";
 
 const COPIED_MILLIS = 2_000;
 
-/** @param line built with the tag "shell" of text.js */
-export function command(line) {
-    const text = visible(line);
+/** @param lines one line or an array of lines, built with the tag "shell" of text.js */
+export function command(lines) {
+    const text = [lines].flat().map(visible).join("\n");
     const box = document.createElement("span");
     box.className = "command";
     const code = box.appendChild(document.createElement("code"));
-    for (const word of text.split(" ")) {
-        code.append(code.hasChildNodes() ? " " : "", Object.assign(document.createElement("span"), {textContent: word}));
+    for (const part of text.split(/([ \n])/)) {
+        code.append(part.trim() === "" ? part : Object.assign(document.createElement("span"), {textContent: part}));
     }
     const button = box.appendChild(document.createElement("button"));
     button.textContent = "Copy";

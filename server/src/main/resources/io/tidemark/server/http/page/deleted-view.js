@@ -23,7 +23,7 @@ export class DeletedView {
         const fields = {status: "deleted", search: view.search.trim(), max: PAGE_GROUPS};
         let history;
         try {
-            history = await askPages("/api/v1/history", fields, "events", PAGES_MAX, signal);
+            history = await askPages("api/v1/history", fields, "events", PAGES_MAX, signal);
         } catch (failure) {
             // 409 means a cluster without history. The list of groups explains a 400.
             if (!signal.aborted && failure.status !== 409 && failure.status !== 400) {

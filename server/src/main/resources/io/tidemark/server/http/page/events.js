@@ -24,7 +24,7 @@ export async function withFailovers(history, fields, signal) {
         return history;
     }
     const cutRevision = history.events.at(-1).revision;
-    const {events} = await ask("/api/v1/history", {...fields, kind: "CLAIM", max: OPERATIONS_MAX}, signal, LONG_TIMEOUT_MILLIS);
+    const {events} = await ask("api/v1/history", {...fields, kind: "CLAIM", max: OPERATIONS_MAX}, signal, LONG_TIMEOUT_MILLIS);
     return {...history, cutRevision, events: [...history.events, ...events.filter(({revision}) => revision < cutRevision)]};
 }
 
@@ -61,8 +61,8 @@ export function eventCells(operation, nowMillis) {
     const unlisted = partial || undo.command === undefined ? 0 : operation.positions - changes.length;
     const details = [
         operation.subject,
-        partial ? `at least ${count(changes.length, "position")}` : describe(changes),
-        unlisted > 0 ? `also ${count(unlisted, "position")} of other groups` : "",
+        partial ? `at least ${count(changes.length, "queue")}` : describe(changes),
+        unlisted > 0 ? `also ${count(unlisted, "queue")} of other groups` : "",
         `revision ${operation.revision}`,
         undoneBy > 0 ? `undone by revision ${undoneBy}` : "",
     ];
@@ -73,7 +73,7 @@ export function eventCells(operation, nowMillis) {
         },
         when(operation.timeMillis, nowMillis),
         authorOf(operation),
-        operation.reason || "–",
+        operation.summary ?? (operation.reason || "–"),
         undo,
     ];
 }
@@ -99,12 +99,12 @@ function describe(changes) {
     if (changes.length === 1) {
         const [{topic, queueId, before, after}] = changes;
         const offset = (value) => value < 0 ? "none" : number(value);
-        return `${topic} queue ${queueId}: ${offset(before)} → ${offset(after)}`;
+        return `${topic} queue ${queueId}: offset ${offset(before)} → ${offset(after)}`;
     }
     return Object.entries(Object.groupBy(changes, directionOf)).map(([direction, some]) => {
         const distance = some.reduce((sum, {before, after}) => sum + Math.abs(after - before), 0);
         const total = direction === "back" || direction === "forward" ? ` by ${count(distance, "message")}` : "";
-        return `${count(some.length, "position")} ${direction}${total}`;
+        return `${count(some.length, "offset")} ${total === "" ? "" : "moved "}${direction}${total}`;
     }).join(", ");
 }
 

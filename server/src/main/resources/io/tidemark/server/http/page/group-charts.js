@@ -23,7 +23,7 @@ const NO_PAST = {loadedMillis: 0, from: Infinity, start: [], samples: []};
 export class GroupCharts {
 
     #lag = new Chart("lag", number, 10);
-    #traffic = new Chart("traffic", rate, 1, ["out", "in"]);
+    #traffic = new Chart("traffic", rate, 1, ["consumed", "produced"]);
     #range = RANGES.get("");
 
     /** The last response of /api/v1/lag/NAME. */
@@ -130,7 +130,7 @@ export class GroupCharts {
         this.#traffic.show({...axis, points: rates, reading: (rates.at(-1)?.[1] ?? null) === null ? "measuring …" : measured});
         setText(document.getElementById("chart-limits"), [
             this.#marks.some((mark) => mark.timeMillis >= axis.from) ? "The numbered lines are the events below." : "",
-            this.#range.millis > HOUR ? "Lag and messages in are known for one hour." : "",
+            this.#range.millis > HOUR ? "Lag and produced messages are known for one hour." : "",
             this.#limit,
         ].join(" ").trim());
     }
@@ -143,16 +143,16 @@ async function loadPast(group, range, history, signal) {
     // History may lack the entries of its own first millisecond.
     const sinceMillis = Math.max(wanted, history.knownSinceMillis + 1);
     const fields = {sinceMillis, stepMillis: range.stepMillis, max: PAGE_SAMPLES};
-    const later = await askPages(`/api/v1/samples/${name}`, fields, "samples", PAGES_MAX, signal);
+    const later = await askPages(`api/v1/samples/${name}`, fields, "samples", PAGES_MAX, signal);
     const from = later.next === null ? sinceMillis : later.samples.at(-1)?.timeMillis ?? history.timeMillis;
-    const start = await askPages(`/api/v1/as-of/${name}`, {timeMillis: from}, "samples", PAGES_MAX, signal);
+    const start = await askPages(`api/v1/as-of/${name}`, {timeMillis: from}, "samples", PAGES_MAX, signal);
     const loadedMillis = history.timeMillis;
     if (start.next !== null) {
-        return {...NO_PAST, loadedMillis, limit: "The group has too many positions to draw its past rates."};
+        return {...NO_PAST, loadedMillis, limit: "The group has too many queues to draw its past rates."};
     }
     let limit = "";
     if (!later.complete || !start.complete) {
-        limit = "History is incomplete in this range, so the rates may leave out positions or changes.";
+        limit = "History is incomplete in this range, so the rates may leave out queues or changes.";
     } else if (later.next !== null) {
         limit = `The group has too many samples to draw its rates before ${dayAndTime(from)}.`;
     } else if (from > wanted) {

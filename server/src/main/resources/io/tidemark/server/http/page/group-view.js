@@ -3,15 +3,15 @@
 import {ask, LONG_TIMEOUT_MILLIS} from "./ask.js";
 import {askEvents} from "./events.js";
 import {backOff, repeat} from "./repeat.js";
-import {ago, count, number, rate, since} from "./words.js";
+import {ago, agoText, count, number, rate, since} from "./words.js";
 import {fillFigures} from "./figures.js";
-import {fillLinks, fillSteps, fillTable, setText} from "./rows.js";
+import {fillLinks, fillSteps, fillTable, setBadge, setText} from "./rows.js";
 import {GroupCharts} from "./group-charts.js";
 import {HistoryView} from "./history-view.js";
 import {currentView, hrefOf, listOf} from "./address.js";
 import {isUnknown, lagCell, showsLastCommit, statusCell, statusFields, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
 import {keyOf} from "./history.js";
-import {shownStep, stepsAfterDeletion} from "./next-steps.js";
+import {MQADMIN_HINT, shownStep, stepsAfterDeletion} from "./next-steps.js";
 import {nextOrder, onSort, orderFields, showOrder} from "./sorting.js";
 
 const PAGE_POSITIONS = 100;
@@ -61,7 +61,7 @@ export class GroupView {
     }
 
     async #refreshLag(view, name, signal) {
-        const positions = (status, after, sort) => ask(`/api/v1/lag/${name}`,
+        const positions = (status, after, sort) => ask(`api/v1/lag/${name}`,
             {...statusFields(status), after, ...orderFields(sort), max: PAGE_POSITIONS, consistency: "stale"}, signal, LONG_TIMEOUT_MILLIS);
         let page;
         let worst;
@@ -76,7 +76,7 @@ export class GroupView {
                 if (failure.status < 500) {
                     this.#showDetails(false); // not this account's to read
                 }
-                setText(this.#message, `The positions cannot be loaded: ${failure.message}`);
+                setText(this.#message, `The queues cannot be loaded: ${failure.message}`);
             }
             return;
         }
@@ -92,12 +92,12 @@ export class GroupView {
     async #showMissing(name, signal) {
         let deletion;
         try {
-            [deletion] = (await askEvents(`/api/v1/history/${name}`, {status: "deleted"}, signal)).events;
+            [deletion] = (await askEvents(`api/v1/history/${name}`, {status: "deleted"}, signal)).events;
         } catch (failure) {
             console.info("the deletion cannot be looked up:", failure.message); // #refreshHistory shows the cause
         }
         if (!signal.aborted) {
-            setText(this.#message, deletion === undefined ? "This group has no positions." : "");
+            setText(this.#message, deletion === undefined ? "Tidemark has no offsets of this group." : "");
             this.#showDetails(false, deletion === undefined ? [] : stepsAfterDeletion(deletion), "This group was deleted");
         }
     }
@@ -110,14 +110,14 @@ export class GroupView {
         fillSteps(this.#steps.querySelector("ul"), steps);
         const uses = (program) => steps.some(({command}) => command?.includes(program));
         this.#steps.querySelector(".for-tidemark").hidden = !uses("tidemark ");
-        this.#steps.querySelector(".for-mqadmin").hidden = !uses("bin/mqadmin ");
+        setText(this.#steps.querySelector(".for-mqadmin"), uses("bin/mqadmin ") ? MQADMIN_HINT : "");
     }
 
     /** Reads what needs all positions, not only the listed ones: their sum and their rates. */
     async #refreshOffsets(name, signal) {
         let page;
         try {
-            page = await ask(`/api/v1/groups/${name}`, {consistency: "stale"}, signal, LONG_TIMEOUT_MILLIS);
+            page = await ask(`api/v1/groups/${name}`, {consistency: "stale"}, signal, LONG_TIMEOUT_MILLIS);
         } catch (failure) {
             console.info("the offsets cannot be loaded:", failure.message); // #refreshLag shows the cause
             return;
@@ -135,8 +135,8 @@ export class GroupView {
     async #refreshHistory(group, name, signal) {
         // Bookmarks also exist while history is turned off.
         const [history, bookmarks] = await Promise.allSettled([
-            askEvents(`/api/v1/history/${name}`, {}, signal),
-            ask("/api/v1/bookmarks", {consumerGroup: group}, signal, LONG_TIMEOUT_MILLIS),
+            askEvents(`api/v1/history/${name}`, {}, signal),
+            ask("api/v1/bookmarks", {consumerGroup: group}, signal, LONG_TIMEOUT_MILLIS),
         ]);
         if (signal.aborted) {
             return;
@@ -159,15 +159,14 @@ export class GroupView {
         const {key, text, sign, meaning} = statusOf(summary);
         const status = document.getElementById("group-status");
         status.dataset.status = key;
-        status.firstElementChild.dataset.sign = sign;
-        setText(status.firstElementChild, text);
+        setBadge(status.firstElementChild, {text, sign});
         setText(status.lastElementChild, meaning);
         fillFigures(this.#details.querySelector(".figures"), figuresOf(summary));
         setText(document.getElementById("group-facts"), [
-            `${count(summary.positions, "position")} in ${count(summary.topics, "topic")} on ${count(summary.brokers, "broker")}.`,
+            `${count(summary.positions, "queue")} in ${count(summary.topics, "topic")} on ${count(summary.brokers, "broker")}.`,
             consumersFact(summary, timeMillis),
             summary.deadLetters > 0 ? `${count(summary.deadLetters, "dead letter")} in total.` : "",
-            this.#held === 0 ? "" : `${count(this.#held, "position")} held by a reset, until acquired by a consumer or broker.`,
+            this.#held === 0 ? "" : `In ${count(this.#held, "queue")}, no consumer has continued from a reset yet.`,
         ].join(" "));
         setText(document.querySelector("#group .unknown-lag"), summary.unknownPositions > 0 && !isUnknown(summary) ? UNKNOWN_LAG_HINT : "");
     }
@@ -185,7 +184,7 @@ export class GroupView {
             position.offset < 0 ? "none" : number(position.offset),
             position.queueEnd === undefined ? "unknown" : number(position.queueEnd),
             (this.#rates.get(keyOf(position)) ?? null) === null ? "" : rate(this.#rates.get(keyOf(position))),
-            since(position.movedMillis, page.timeMillis),
+            agoText(position.movedMillis, page.timeMillis),
             consumerCell(position),
         ]), positions.map((position) => ({key: keyOf(position), status: statusOf(position).key})));
         fillLinks(this.#positions.querySelector(".pages"), [
@@ -205,9 +204,9 @@ function figuresOf(summary) {
     const perSecond = (label, value) => value === undefined ? {label, value: "–"} : {label, value: rate(value), unit: "per second"};
     const {text, note} = lagCell(summary);
     return [
-        {label: "Lag", value: text, note},
-        perSecond("Messages in", summary.inPerSecond),
-        perSecond("Messages out", summary.outPerSecond),
+        {label: "Lag", value: text, unit: summary.lag === undefined ? "" : summary.lag === 1 ? "message" : "messages", note},
+        perSecond("Messages produced", summary.inPerSecond),
+        perSecond("Messages consumed", summary.outPerSecond),
         {label: "Time to catch up", ...catchUpOf(summary)},
     ];
 }

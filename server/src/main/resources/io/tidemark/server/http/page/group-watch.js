@@ -30,7 +30,7 @@ export class GroupWatch {
         }
         const fields = {sort: "worst", max: WORST_GROUPS, consistency: "stale"};
         try {
-            this.#changed({listing: await ask("/api/v1/lag", fields, signal, LONG_TIMEOUT_MILLIS)});
+            this.#changed({listing: await ask("api/v1/lag", fields, signal, LONG_TIMEOUT_MILLIS)});
         } catch (failure) {
             if (failure.status === 403) {
                 this.#stop(); // each rejection is written to the audit log

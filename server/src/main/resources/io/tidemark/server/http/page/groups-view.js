@@ -5,8 +5,8 @@ import {backOff, repeat} from "./repeat.js";
 import {currentView, hrefOf, listOf} from "./address.js";
 import {DeletedView} from "./deleted-view.js";
 import {fillLinks, fillTable, setText} from "./rows.js";
-import {hasDeadLetters, isUnknown, lagCell, showsLastCommit, statusCell, statusFields, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
-import {number, since} from "./words.js";
+import {hasDeadLetters, isUnknown, lagCell, movedCell, showsLastCommit, statusCell, statusFields, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
+import {agoText, number} from "./words.js";
 import {nextOrder, onSort, orderFields, showOrder} from "./sorting.js";
 import {visible} from "./text.js";
 
@@ -75,7 +75,7 @@ export class GroupsView {
     async #refresh(view, signal) {
         let page;
         try {
-            page = await ask("/api/v1/lag", {
+            page = await ask("api/v1/lag", {
                 search: view.search.trim(),
                 topic: view.topic.trim(),
                 bname: view.broker.trim(),
@@ -135,8 +135,8 @@ export class GroupsView {
             deadLettersCell(group),
             group.consumers === undefined ? "" : number(group.consumers),
             number(group.positions),
-            since(group.movedMillis, timeMillis),
-            showsLastCommit(group) ? since(group.committedMillis, timeMillis) : "",
+            movedCell(group, timeMillis),
+            showsLastCommit(group) ? agoText(group.committedMillis, timeMillis) : "",
         ]), groups.map((group) => ({key: group.group, group: group.group, status: statusOf(group).key})));
         fillLinks(this.#section.querySelector(".pages"), links);
         setText(this.#section.querySelector(".unknown-lag"),

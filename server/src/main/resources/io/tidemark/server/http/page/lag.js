@@ -1,20 +1,23 @@
 /** The wording of lag and status. The node computes both. Does not use the DOM. */
 
-import {ago, number} from "./words.js";
+import {ago, agoText, number} from "./words.js";
 
 /** Worst first. Each status has its own symbol and word. */
 const STATUSES = new Map([
-    ["STALLED", {text: "Stalled", sign: "failure", meaning: "Messages wait, and an offset does not move. Consumers are running, or are hidden by a proxy."}],
+    ["STALLED", {text: "Stalled", sign: "failure", meaning: "Messages wait in at least one queue, whose offset does not move. Consumers are running, or are hidden by a RocketMQ proxy."}],
     ["STOPPED", {text: "Stopped", sign: "stopped", meaning: "Messages wait, and no consumer is running."}],
-    ["LAGGING", {text: "Lagging", sign: "warning", meaning: "Offsets move, but the lag grows."}],
+    ["LAGGING", {text: "Lagging", sign: "warning", meaning: "Consumers work, but more slowly than messages arrive, so the lag grows."}],
     ["REWOUND", {text: "Rewound", sign: "back", meaning: "An offset recently moved backward, so messages are read again."}],
     ["OK", {text: "OK", sign: "well", meaning: "Consumers are not known to be falling behind."}],
     ["IDLE", {text: "Idle", sign: "still", meaning: "No offset moved recently, and no message is known to wait."}],
 ]);
 
+/** As long as a message must wait before its queue is stalled. */
+const WAIT_MILLIS = 30_000;
+
 const BEHIND = ["STALLED", "STOPPED", "LAGGING"];
 
-export const UNKNOWN_LAG_HINT = "Lag is known only for queues whose broker runs the broker plug-in and is attached. "
+export const UNKNOWN_LAG_HINT = "Lag is known only for queues whose broker runs the broker plug-in and is connected to Tidemark. "
     + "The Brokers view lists those brokers.";
 
 /** Whether the broker of a group or position has stopped reporting. Its status is then the last known one. */
@@ -88,13 +91,16 @@ export function statusOf(item) {
     if (calm && has("unsubscribed")) {
         return {...reported, text: "Unsubscribed", sign: "warning", meaning: "The group has offsets in a topic that it no longer subscribes to."};
     }
+    if (item.status === "OK" && item.catchUpMillis !== undefined && item.lagMillis >= WAIT_MILLIS) {
+        return {...reported, note: "catching up", meaning: "Consumers work off a backlog. A queue may wait for its turn, which needs no action."};
+    }
     return reported;
 }
 
 /** Returns the table cell with the status of a group or position. */
 export function statusCell(item) {
     const {text, sign, note} = statusOf(item);
-    const reset = item.held ? "held" : item.reset?.state === "followed" ? "reset followed" : "";
+    const reset = item.held ? "reset waiting" : item.reset?.state === "followed" ? "reset followed" : "";
     return {text, sign, note: [note, reset].filter((part) => part !== "").join(", ")};
 }
 
@@ -112,6 +118,12 @@ export function lagText({lag, unknownPositions = 0}) {
 /** Formats the age of the oldest unconsumed message of a group or position. */
 export function timeLagText({lagMillis}) {
     return lagMillis === undefined ? "unknown" : ago(lagMillis);
+}
+
+/** Returns the table cell with the time since any offset of a group moved. That says nothing about a queue that is stuck. */
+export function movedCell(group, nowMillis) {
+    const stuck = (group.status === "STALLED" || group.status === "STOPPED") && !isUnknown(group) && !hasCause(group, "mixed-filters");
+    return stuck && nowMillis - group.movedMillis < WAIT_MILLIS ? {text: "a queue is stuck", note: "others move"} : agoText(group.movedMillis, nowMillis);
 }
 
 /**

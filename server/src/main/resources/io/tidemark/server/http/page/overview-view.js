@@ -1,4 +1,4 @@
-/** The first screen: protection, the messages at stake, the worst groups, the latest changes and the nodes. */
+/** The first screen: skipped messages, protection, the repeats of a failover, the worst groups, the latest changes and the nodes. */
 
 import {askPages} from "./ask.js";
 import {attentionCount, lagText, statusCell} from "./lag.js";
@@ -8,10 +8,12 @@ import {eventCells, operationsShown, withFailovers} from "./events.js";
 import {fillFigures} from "./figures.js";
 import {fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
-import {memberRole} from "./cluster-view.js";
+import {nodeState} from "./nodes.js";
 import {brokerCell, noReport, repeatsCell, stateCell} from "./protection.js";
+import {showSkips} from "./skips-view.js";
 
 const PANEL_ROWS = 5;
+const SKIPS_SHOWN = 2;
 
 /** Bounds the changed positions that are loaded for the latest changes. */
 const CHANGES_MAX = 1_000;
@@ -33,28 +35,32 @@ export class OverviewView {
         if (this.#section.hidden) {
             return;
         }
+        const open = report.skips.filter(({state}) => state === "OPEN");
+        showSkips(this.#section.querySelector(".skips"), open.slice(0, SKIPS_SHOWN));
+        setText(this.#section.querySelector(".skips header a"), open.length > SKIPS_SHOWN ? `All ${number(open.length)} in the report` : "Cause and prevention");
         fillFigures(this.#section.querySelector(".figures"), [
             {label: "Brokers protected", href: hrefOf({view: "brokers"}), ...protectionFigure(report)},
-            {label: "Repeats in a failover without Tidemark", href: hrefOf({view: "report"}), ...stakeFigure(report)},
-            {label: "Groups that need attention", href: hrefOf({view: "groups"}), ...groupsFigure(groups)},
-            {label: "Nodes responding", href: hrefOf({view: "cluster"}), ...nodesFigure(cluster)},
+            {label: "A failover without Tidemark repeats", href: hrefOf({view: "report"}), ...stakeFigure(report)},
+            {label: "Groups that need attention", href: hrefOf({view: "groups"}), ...groupsFigure(groups, report)},
+            {label: "Tidemark nodes responding", href: hrefOf({view: "cluster"}), ...nodesFigure(cluster)},
         ]);
         fillPanel("overview-groups", (groups.listing?.groups ?? []).slice(0, PANEL_ROWS).map((group) => [
             {text: group.group, href: hrefOf({group: group.group})},
-            statusCell(group),
+            open.some((skip) => skip.group === group.group) && statusCell(group).sign === "well"
+                ? {text: "Skipped messages", sign: "failure"}
+                : statusCell(group),
             lagText(group),
             {lags: group.series.lags},
         ]), groups.why ?? "No group has committed an offset yet.");
         fillPanel("overview-brokers", report.brokers.slice(0, PANEL_ROWS).map((broker) =>
             [brokerCell(broker), stateCell(broker), repeatsCell(broker.restarted).text]), report.conclusion);
-        fillPanel("overview-nodes", cluster.members.map((member) =>
-            [member.name, memberRole(member), member.reachable ? number(member.behind) : "–"]), "The members are not known.");
+        fillPanel("overview-nodes", cluster.members.map((member) => [member.name, nodeState(member)]), "The nodes are not known.");
     }
 
     async #refreshChanges(signal) {
         let history;
         try {
-            history = await withFailovers(await askPages("/api/v1/history", {max: CHANGES_MAX}, "events", 1, signal), {}, signal);
+            history = await withFailovers(await askPages("api/v1/history", {max: CHANGES_MAX}, "events", 1, signal), {}, signal);
         } catch (failure) {
             if (!signal.aborted) {
                 fillPanel("overview-changes", [], `History is not available: ${failure.message}`);
@@ -87,17 +93,18 @@ function changeCell(operation, nowMillis) {
     };
 }
 
-function protectionFigure({brokers, fixes, why}) {
+function protectionFigure({brokers, fixes, skipped, why}) {
     if (brokers.length === 0) {
         return {value: "–", note: why === undefined ? "No broker reports." : "Not checked."};
     }
     const [safe, observing] = ["PROTECTED", "OBSERVING"].map((wanted) => brokers.filter(({state}) => state === wanted).length);
+    const noFix = observing > 0 ? "An observing broker is not protected yet." : "Nothing to fix.";
     return {
         // In a pilot no broker is protected, by choice.
         ...(safe === 0 && observing > 0 ? {label: "Brokers observing", value: number(observing)} : {value: number(safe)}),
         unit: `of ${number(brokers.length)}`,
-        sign: stateCell(brokers[0]).sign,
-        note: `${fixes.length === 0 ? "Nothing" : count(fixes.length, "thing")} to fix.`,
+        sign: skipped ? "warning" : stateCell(brokers[0]).sign,
+        note: fixes.length > 0 ? `${count(fixes.length, "thing")} to fix.` : skipped ? "Messages were skipped." : noFix,
     };
 }
 
@@ -110,13 +117,16 @@ function stakeFigure({brokers, mostAtStake}) {
     };
 }
 
-function groupsFigure({listing}) {
+function groupsFigure({listing}, {skipped}) {
     if (listing === undefined) {
         return {value: "–", note: "Not checked."};
     }
     const {least, exact} = attentionCount(listing);
     const {statuses, unknown = 0, losing = 0} = listing;
     const all = Object.values(statuses).reduce((sum, some) => sum + some, losing);
+    if (skipped && least === 0) {
+        return {label: "Groups stalled, stopped or lagging", value: "0", note: "Skipped messages do not count as lag."};
+    }
     const severe = statuses.STALLED > 0 || statuses.STOPPED > 0;
     return {
         value: `${exact ? "" : "≥ "}${number(least)}`,
@@ -135,7 +145,7 @@ function nodesFigure({members, leader}) {
     return {
         value: number(responding),
         unit: `of ${number(members.length)}`,
-        note: `${leader === "" ? "There is no leader" : `${leader} is the leader`}.${warnings === 0 ? "" : ` ${count(warnings, "warning")}.`}`,
+        note: leader === "" ? "No offset is being saved." : warnings === 0 ? "" : `${count(warnings, "warning")}.`,
         sign: leader === "" ? "failure" : responding < members.length || warnings > 0 ? "warning" : "well",
     };
 }

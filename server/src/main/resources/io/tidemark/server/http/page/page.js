@@ -2,66 +2,94 @@
 
 import {ActivityView} from "./activity-view.js";
 import {ask} from "./ask.js";
+import {Banner} from "./banner.js";
 import {BrokersView} from "./brokers-view.js";
 import {ChangesView} from "./changes-view.js";
-import {ClusterView} from "./cluster-view.js";
 import {currentView, hrefOf, VIEWS} from "./address.js";
+import {explainHeadings, showLegend} from "./legend.js";
 import {fillLinks, setText} from "./rows.js";
 import {GroupView} from "./group-view.js";
 import {GroupsView} from "./groups-view.js";
 import {GroupWatch} from "./group-watch.js";
+import {ManualView} from "./manual-view.js";
 import {OverviewView} from "./overview-view.js";
 import {repeat} from "./repeat.js";
 import {ReportView} from "./report-view.js";
+import {showNodes} from "./cluster-view.js";
 import {watchReport} from "./report-watch.js";
 
 const CLUSTER_MILLIS = 1_000;
 
-const clusterView = new ClusterView();
+/** The failed polls in a row that count as silence behind a load balancer, where one node that hangs fails only some. */
+const BALANCED_FAILURES = 3;
+
+const banner = new Banner();
 const activityView = new ActivityView();
 const brokersView = new BrokersView();
-const changesView = new ChangesView();
 const overviewView = new OverviewView();
 const reportView = new ReportView();
-const groupView = new GroupView();
-const groupsView = new GroupsView(showAddress, new GroupWatch((groups) => {
-    clusterView.showGroups(groups);
-    overviewView.show({groups});
-}));
-const views = {overview: overviewView, groups: groupsView, group: groupView, brokers: brokersView, changes: changesView, report: reportView};
-let stops = [];
+const views = {
+    overview: overviewView,
+    groups: new GroupsView(showAddress, new GroupWatch((groups) => {
+        banner.showGroups(groups);
+        overviewView.show({groups});
+    })),
+    group: new GroupView(),
+    brokers: brokersView,
+    changes: new ChangesView(),
+    report: reportView,
+    manual: new ManualView(),
+};
+const respondingNodes = new Set();
+let stopView;
 let clusterId = "";
+let failures = 0;
+
+async function askCluster(signal) {
+    const cluster = await ask("api/v1/cluster", {}, signal);
+    // During an upgrade, a load balancer may pick a node of 0.7.0, which reports its readiness only separately.
+    return cluster.ready === undefined ? {...await ask("health/ready", {}, signal), ...cluster} : cluster;
+}
 
 async function lookAtCluster(signal) {
-    const asked = ["/api/v1/cluster", "/health/ready", "/api/v1/activity"].map((path) => ask(path, {}, signal));
-    let responses;
+    let cluster;
+    let activity;
     try {
-        responses = await Promise.all(asked);
+        [cluster, activity] = await Promise.all([askCluster(signal), ask("api/v1/activity", {}, signal)]);
     } catch (failure) {
-        if (failure.status === 401) {
-            location.reload(); // the secret key has changed: the browser asks once, instead of every second
-            return;
-        }
-        console.info("the node is not responding:", failure.message);
-        clusterView.showSilence();
-        overviewView.show({cluster: {members: []}});
-        activityView.showGap();
+        showSilence(failure);
         return;
     }
-    const [cluster, health, activity] = responses;
     const known = cluster.clusterId || clusterId; // a starting node has no cluster id yet
     if (clusterId !== "" && known !== clusterId) {
         location.reload(); // a different cluster, for example after a restore: discard all observations
         return;
     }
     clusterId = known;
-    clusterView.show(cluster, health);
+    failures = 0;
+    respondingNodes.add(cluster.node);
+    banner.showCluster(cluster);
+    showNodes(cluster);
     overviewView.show({cluster});
-    activityView.show(cluster.node, activity);
+    activityView.show({node: cluster.node, ...activity});
+}
+
+function showSilence(failure) {
+    // Only after a success, so that a proxy that rejects nothing but the API causes no endless reloading.
+    if ((failure.status === 401 || failure.unauthorized) && respondingNodes.size > 0) {
+        location.reload(); // the password has changed: the browser asks once, instead of every second
+        return;
+    }
+    console.info("the cluster cannot be read:", failure.message);
+    if (respondingNodes.size <= 1 || ++failures >= BALANCED_FAILURES) {
+        banner.showSilence(failure);
+        overviewView.show({cluster: {members: []}});
+        activityView.showGap();
+    }
 }
 
 function showReport(report) {
-    clusterView.showReport(report);
+    banner.showReport(report);
     overviewView.show({report});
     brokersView.show(report);
     reportView.show(report);
@@ -70,14 +98,14 @@ function showReport(report) {
 
 /** Shows the view that the URL names, and keeps polling its data. */
 function showAddress() {
-    stops.forEach((stop) => stop?.());
+    stopView?.();
     const view = currentView();
     const name = view.view === "groups" && view.group !== "" ? "group" : view.view || "overview";
     document.body.dataset.view = name;
     document.querySelectorAll(".view").forEach((element) => element.hidden = element.id !== name);
     fillLinks(document.getElementById("views"), [...VIEWS].map(([each, text]) => ({text, href: hrefOf({view: each}), current: each === view.view})));
-    // The report has a loop of its own, because it waits for a leader and must not delay the health summary.
-    stops = [views[name]?.open(view), watchReport(name === "brokers" || name === "report", showReport)];
+    stopView = views[name]?.open(view);
+    showLegend();
 }
 
 addEventListener("hashchange", () => {
@@ -88,5 +116,9 @@ addEventListener("hashchange", () => {
         document.getElementById(`${document.body.dataset.view}-title`).focus({preventScroll: true});
     }
 });
+explainHeadings();
 showAddress();
 repeat(lookAtCluster, () => CLUSTER_MILLIS);
+repeat(showLegend, () => CLUSTER_MILLIS);
+// The report has a loop of its own, because it waits for a leader and must not delay the health summary.
+watchReport(showReport);

@@ -1,6 +1,6 @@
 /** Turns the node's report into table cells and figures. The node computes and words it. Does not use the DOM. */
 
-import {dayAndTime, label, number, period} from "./words.js";
+import {count, dayAndTime, label, number, period} from "./words.js";
 import {hrefOf} from "./address.js";
 import {when} from "./events.js";
 
@@ -11,7 +11,8 @@ export const URGENCIES = {FAILURE: "failure", WARNING: "warning", ADVICE: "still
 
 /** Stands in for a report that cannot be read. */
 export function noReport(why) {
-    return {why, headline: "", conclusion: why, brokers: [], fixes: [], losses: [], topGroups: [], failovers: {rows: [], note: why}, leftOut: "", method: ""};
+    const lists = {brokers: [], fixes: [], losses: [], skips: [], legend: [], topGroups: []};
+    return {...lists, why, headline: "", conclusion: why, failovers: {rows: [], note: why}, leftOut: ""};
 }
 
 /** Returns the cell with the state of a broker or member. */
@@ -23,21 +24,32 @@ export function brokerCell({broker}) {
     return {text: broker, href: hrefOf({view: "brokers", broker})};
 }
 
-/** Returns the cell "without → with". */
+/** Returns the cell with the mean repeats of a failover. */
 export function repeatsCell(repeats) {
-    return repeats === null ? {text: "–"} : {text: `${number(repeats.meanWithout)} → ${number(repeats.meanWith)}`, note: peakOf(repeats)};
+    return repeats === null
+        ? {text: "–"}
+        : {text: `${count(repeats.meanWithout, "message")} without Tidemark, ${number(repeats.meanWith)} with it`, note: peakOf(repeats)};
 }
 
 function peakOf({peakWithout, peakMillis}) {
-    return peakWithout === 0 ? "" : `peak ${number(peakWithout)}${peakMillis === 0 ? "" : ` on ${dayAndTime(peakMillis)}`}`;
+    return peakWithout === 0 ? "" : `peak without it: ${number(peakWithout)}${peakMillis === 0 ? "" : ` on ${dayAndTime(peakMillis)}`}`;
 }
 
-export function lossCells({brokers, cause, prevented, text}) {
+/** Returns the cells Brokers, Now, the loss, and its remedies without and with Tidemark. A node of 0.7.0 sends only the text. */
+export function lossCells({brokers, cause, text, problem = text, active = true, outlook = "", remedy = "", cost = ""}) {
     return [
         {text: brokers.slice(0, 3).join(", "), note: brokers.length > 3 ? `and ${number(brokers.length - 3)} more` : ""},
-        cause === "" ? "–" : {text: prevented ? "Prevented" : "Remains", sign: prevented ? "well" : "warning"},
-        {text},
+        cause === "" ? "–" : {text: active ? "At risk" : "Prevented", sign: active ? "warning" : "well"},
+        {text: problem, note: cause === "" ? "" : `Cause: ${cause}`},
+        remedy === "" ? "" : {text: remedy, note: cost === "" ? "" : `Cost: ${cost}`},
+        outlook,
     ];
+}
+
+/** Moves a quoted command at the end of a remedy into a block of its own, unless a shell could read more than plain words in it. */
+function remedyCell(remedy) {
+    const [, text, command] = remedy.match(/^(.*\brun) '(tidemark [\w .=-]+)'\.$/i) ?? [];
+    return command === undefined ? remedy : {text: `${text}:`, command};
 }
 
 // The columns of three PagedTables.
@@ -60,7 +72,7 @@ export const BROKERS = {
 };
 
 export const FIXES = {
-    cells: (fix) => [brokerCell(fix), {text: label(fix.urgency.toLowerCase()), sign: URGENCIES[fix.urgency]}, {text: fix.problem, note: fix.remedy}],
+    cells: (fix) => [brokerCell(fix), {text: label(fix.urgency.toLowerCase()), sign: URGENCIES[fix.urgency]}, fix.problem, remedyCell(fix.remedy)],
     name: ({broker, problem}) => `${broker} ${problem}`,
     orders: {urgency: ({urgency}) => -Object.keys(URGENCIES).indexOf(urgency), name: ({broker}) => broker},
 };

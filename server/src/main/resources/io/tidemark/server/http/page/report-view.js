@@ -1,10 +1,11 @@
 /** The node's report on what Tidemark gains. */
 
 import {BROKERS, FAILOVERS, failoversOf, FIXES, lossCells, noReport} from "./protection.js";
-import {fillTable, setText} from "./rows.js";
+import {fillSteps, fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
-import {number} from "./words.js";
+import {count} from "./words.js";
 import {PagedTable} from "./paged-table.js";
+import {showSkips} from "./skips-view.js";
 
 export class ReportView {
 
@@ -25,13 +26,14 @@ export class ReportView {
         const {brokers, fixes, losses, topGroups} = report;
         fillTable(document.querySelector("#report-losses table"), losses.map(lossCells));
         setText(document.getElementById("report-conclusion"), report.conclusion);
-        setText(document.getElementById("report-method"), report.method);
+        showSkips(document.querySelector("#report .skips"), report.skips);
+        fillSteps(document.getElementById("report-method"), report.legend.map(({term, meaning}) => ({text: `${term}: ${meaning}`})));
         setText(document.querySelector("#report-failovers .message"), report.failovers.note);
         this.#brokers.show(brokers);
         this.#fixes.show(fixes);
         this.#failovers.show(failoversOf(report));
         fillTable(document.querySelector("#report-groups table"), topGroups.map(({group, broker, mean, peak}) =>
-            [{text: group, href: hrefOf({group})}, number(mean), number(peak), broker]));
+            [{text: group, href: hrefOf({group})}, count(mean, "message"), count(peak, "message"), broker]));
         for (const [id, rows] of Object.entries({brokers, fixes, losses, groups: topGroups, failovers: brokers})) {
             document.getElementById(`report-${id}`).hidden = rows.length === 0;
         }

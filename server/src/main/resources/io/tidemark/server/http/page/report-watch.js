@@ -1,22 +1,15 @@
 /** Polls the node's report on the brokers, in every view, because the health summary needs it. */
 
 import {ask} from "./ask.js";
+import {backOff, repeat} from "./repeat.js";
 import {noReport} from "./protection.js";
-import {repeat} from "./repeat.js";
 
-const POLL_MILLIS = 2_000;
-
-/**
- * Starts polling, and returns a function that stops it.
- *
- * @param withFailovers whether the node also reads the history
- */
-export function watchReport(withFailovers, changed) {
-    return repeat(async (signal) => {
-        const report = await ask("/api/v1/report", {report: withFailovers ? "failovers" : "state"}, signal)
-            .catch((failure) => noReport(`The brokers cannot be checked: ${failure.message}`));
-        if (!signal.aborted) {
-            changed(report);
-        }
-    }, () => POLL_MILLIS);
+/** @param changed receives each report, or a stand-in that says why there is none */
+export function watchReport(changed) {
+    repeat(async (signal) => {
+        // Only the report with the failovers has the skipped messages.
+        changed(await ask("api/v1/report", {report: "failovers"}, signal).then(
+            (report) => ({skips: [], legend: [], ...report}), // a node of 0.7.0 behind the same proxy sends neither
+            (failure) => noReport(`The brokers cannot be checked: ${failure.message}`)));
+    }, backOff(2_000, 10_000));
 }

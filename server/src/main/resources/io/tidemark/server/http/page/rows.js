@@ -6,6 +6,7 @@
 import {command} from "./command.js";
 import {number} from "./words.js";
 import {sparkline} from "./sparkline.js";
+import {tooltipOf} from "./terms.js";
 import {visible} from "./text.js";
 
 /** The rows that a folded table shows. */
@@ -15,7 +16,7 @@ const FOLDED_ROWS = 10;
  * Replaces the rows of a table's body. A column of the class "optional" is hidden while all its cells are "". A table that
  * is followed by a button of the class "unfold" shows only its first rows until that button is pressed.
  *
- * @param rows arrays of cells in column order: a string, {text, note, href, sign}, {lags} for a sparkline, or {command}.
+ * @param rows arrays of cells in column order: a string, {text, note, href, sign}, {lags} for a sparkline, or {command} with an optional text.
  *     The note is shown in small print after the text; a sign, one of those in page.css, makes the text a badge
  * @param data for each row, its data attributes. A row with a "key" keeps its element when the order changes
  */
@@ -83,7 +84,7 @@ function fillCell(element, cell) {
     if (cell.lags !== undefined) {
         element.replaceChildren(sparkline(cell.lags));
     } else if (cell.command !== undefined) {
-        element.replaceChildren(command(cell.command));
+        element.replaceChildren(visible(cell.text ?? ""), command(cell.command));
     } else {
         fillText(element, typeof cell === "string" ? {text: cell} : cell);
     }
@@ -98,6 +99,7 @@ function fillText(element, {text, note = "", href = "", sign = ""}) {
         badge.className = "badge";
         badge.dataset.sign = sign;
         badge.append(said);
+        setTooltip(badge, text);
     } else if (said.parentNode !== element && text !== "") {
         element.append(said);
     }
@@ -121,8 +123,30 @@ export function fillSteps(list, steps) {
     });
     steps.forEach(({text, command}, i) => {
         setText(list.children[i].firstElementChild, text);
-        fillCell(list.children[i].lastElementChild, command === undefined ? "" : {command});
+        fillCommand(list.children[i].lastElementChild, command);
     });
+}
+
+/** Makes an element hold a command, or nothing if that is undefined. */
+export function fillCommand(element, command) {
+    fillCell(element, command === undefined ? "" : {command});
+}
+
+/** Fills an element of the class "badge". */
+export function setBadge(badge, {text, sign}) {
+    badge.dataset.sign = sign;
+    setText(badge, text);
+    setTooltip(badge, text);
+}
+
+/** Gives an element the explanation of the term that its text begins with, if there is one. */
+export function setTooltip(element, text) {
+    const tooltip = tooltipOf(text);
+    if (tooltip === "") {
+        element.removeAttribute("title");
+    } else {
+        element.title = tooltip;
+    }
 }
 
 /**

@@ -1,202 +1,185 @@
 /**
- * Builds the health summary from a node's data: whether clients can work, what is wrong, and what to do. Does not use
- * the DOM.
+ * Builds the health summary from a node's data. Its headline says what the worst problem means for consumers. Does not use the DOM.
  *
- * The levels are "well" (healthy), "warning" (Tidemark serves its clients, but a node, broker or group needs attention),
- * "failure", and "unknown" (the groups or brokers could not be checked).
+ * The levels are "well" (healthy), "warning" (a node, broker or group needs attention), "failure" (messages were skipped, or
+ * Tidemark saves no offsets), and "unknown" (the groups or brokers could not be checked).
  */
 
-import {hasCause, hasDeadLetters, isCut} from "./lag.js";
+import {hasCause, hasDeadLetters, isCut, isUnknown} from "./lag.js";
 import {hrefOf} from "./address.js";
+import {judgeNodes} from "./nodes.js";
 import {noReport, URGENCIES} from "./protection.js";
-import {count, number} from "./words.js";
-
-/** As in conf/monitoring/alerts.yml. */
-const ENTRIES_BEHIND_MAX = 10_000;
+import {count, someOf} from "./words.js";
 
 /** A group that has been stopped for this long counts as abandoned. */
 const ABANDONED_MILLIS = 3_600_000;
 
+const INDEPENDENT = "Consumers do not depend on Tidemark while their brokers only observe.";
+
 /**
  * @param cluster what /api/v1/cluster returned
- * @param health what /health/ready returned
  * @param report what /api/v1/report returned
  * @param groups the latest result of GroupWatch
- * @returns {{level: string, headline: string, summary: string, findings: {what: string, advice: string}[], links, brokerLinks}},
+ * @param isPilot whether the brokers only observed when they were last checked
+ * @returns {{level: string, headline: string, summary: string, findings: {what, advice, command}[], links, brokerLinks}},
  *     with links to the groups and brokers that need attention
  */
-export function judge(cluster, health, report = noReport("The brokers are loading."), groups = {why: "The groups are loading."}) {
-    const links = groups.listing === undefined ? [] : groupLinks(withoutAbandoned(groups.listing));
-    const urgent = report.fixes.filter(({urgency}) => urgency !== "ADVICE");
-    const brokerLinks = urgent.slice(0, 1).map(({urgency}) =>
-        ({text: `${count(urgent.length, "thing")} to fix now`, sign: URGENCIES[urgency], href: hrefOf({view: "brokers"})}));
-    const verdict = {...judgeCluster(cluster, health), links, brokerLinks};
-    if (verdict.level === "failure" || (verdict.level === "warning" && report.headline === "")) {
-        return verdict;
+export function judge(cluster, report = noReport("The brokers are loading."), groups = {why: "The groups are loading."}, isPilot = false) {
+    const nodes = judgeNodes(cluster, isPilot);
+    const listing = groups.listing === undefined ? undefined : withoutAbandoned(groups.listing);
+    const links = listing === undefined ? [] : groupLinks(listing);
+    const brokerLinks = linksToBrokers(report);
+    const verdict = (level, headline, ...first) => ({
+        level,
+        headline,
+        summary: [...first, report.headline && `${report.headline}.`, nodes.summary, isPilot && INDEPENDENT].filter(Boolean).join(" "),
+        findings: nodes.findings,
+        links,
+        brokerLinks,
+    });
+    if (report.skipped) {
+        return verdict("failure", report.skipped.replace(/\.$/, ""));
     }
-    const lead = report.headline || "The nodes are healthy";
-    const affected = [...(verdict.level === "warning" ? ["nodes"] : []), ...(links.length > 0 ? ["groups"] : [])];
-    if (affected.length > 0 || urgent.length > 0) {
-        return {...verdict, level: "warning", headline: affected.length === 0 ? lead : `${lead}; ${affected.join(" and ")} need attention`};
+    if (nodes.outage !== undefined) {
+        return isPilot
+            ? verdict(nodes.level, `Consumers are not affected, but ${nodes.outage}`)
+            : verdict(nodes.level, `Brokers keep serving consumers, but ${nodes.outage}`, nodes.level === "failure" && outageRisk(report));
     }
-    const [what, why] = groups.listing === undefined ? ["groups", groups.why] : ["brokers", report.why];
+    const harm = waitingMessages(listing) ?? missingProtection(report, isPilot) ?? otherWarning(links, brokerLinks);
+    if (harm !== undefined) {
+        return verdict("warning", harm);
+    }
+    const [what, why] = listing === undefined ? ["groups", groups.why] : ["brokers", report.why];
+    if (nodes.level === "warning") {
+        return verdict("warning", `${why === undefined ? calm(report) : "Tidemark saves consumers' offsets"}, but a node needs attention`, why);
+    }
     return why === undefined
-        ? {...verdict, headline: report.headline || verdict.headline}
-        : {...verdict, level: "unknown", headline: `${lead}; the ${what} are not checked`, summary: `${verdict.summary} ${why}`};
+        ? verdict("well", calm(report))
+        : verdict("unknown", `The state of consumers is unknown: the ${what} are not checked`, why);
+}
+
+/**
+ * Builds the summary for a page that gets no data.
+ *
+ * @param node the name of the only node that has responded so far, or ""
+ * @param lastAnswer the time of day of the last response, or ""
+ * @param failure what the request threw
+ */
+export function judgeSilence(node, lastAnswer, failure, isPilot) {
+    const finding = failure.byProxy
+        ? {
+            what: `Not from Tidemark: ${failure.message}`,
+            advice: failure.needsLogin ? "" : "Check that the nodes run, and that the proxy reaches their httpPort. Its error log has the cause.",
+        }
+        : {
+            what: "The other nodes, if there are any, may be healthy",
+            advice: "Open the page on another node, at its httpAddress and httpPort. If this node has stopped, restart it; its log shows why.",
+        };
+    const cause = failure.byProxy ? "a proxy responds instead of Tidemark" : `the page cannot reach ${node === "" ? "Tidemark" : `node ${node}`}`;
+    return {
+        level: "failure",
+        headline: `The state of consumers is unknown: ${cause}`,
+        summary: [
+            lastAnswer === "" ? "There has been no data since the page was opened." : `The data below is from ${lastAnswer}.`,
+            isPilot ? INDEPENDENT : "",
+        ].join(" ").trim(),
+        findings: [finding],
+    };
+}
+
+/** Returns whether every broker with the plug-in only observes; undefined if the report does not say. */
+export function onlyObserves({brokers, fixes, why}) {
+    if (fixes.some(({kind}) => kind === "bad-setting")) {
+        return false; // a broker with an invalid mode observes, but not by choice
+    }
+    const modes = brokers.flatMap(({members}) => members.map(({mode}) => mode)).filter((mode) => mode !== "");
+    return why === undefined ? modes.length > 0 && modes.every((mode) => mode === "observe") : undefined;
+}
+
+/** Without a majority the brokers cannot be checked, so a page that is opened then does not know their mode. */
+function outageRisk({brokers}) {
+    return "While no node saves offsets, a failover in full mode can repeat more messages, and any client that commits directly to Tidemark gets errors."
+        + (brokers.length === 0 ? " Brokers that only observe are not affected." : "");
+}
+
+function calm({brokers}) {
+    const safe = brokers.filter(({state}) => state === "PROTECTED").length;
+    if (brokers.length === 0) {
+        return "Consumers' offsets can be saved in Tidemark";
+    }
+    if (safe === 0) {
+        return "Consumers run as without Tidemark, which only observes";
+    }
+    return `Consumers' offsets are protected in a failover${safe < brokers.length ? ` of ${safe} of the ${count(brokers.length, "broker")}` : ""}`;
+}
+
+/** The node also counts an unknown group under its last status, which may no longer be true. */
+function waitingMessages({groups, statuses} = {groups: [], statuses: {}}) {
+    const listed = groups.filter(({status}) => status === "STALLED" || status === "STOPPED");
+    const known = listed.filter((group) => !isUnknown(group));
+    if (known.length === 0) {
+        return undefined;
+    }
+    const all = (statuses.STALLED ?? 0) + statuses.STOPPED - (listed.length - known.length);
+    return `Some messages are not being consumed by ${all <= 1 ? `group ${known[0].group}` : count(all, "group")}`;
+}
+
+function missingProtection({brokers, fixes}, isPilot) {
+    const urgent = new Set(fixes.filter(({urgency}) => urgency !== "ADVICE").map(({broker}) => broker));
+    const inState = (...states) => brokers.filter(({broker, state}) => urgent.has(broker) && states.includes(state)).map(({broker}) => broker);
+    const [unprotected, unknown] = [inState("UNPROTECTED", "NOT_COVERED"), inState("UNKNOWN")];
+    if (unprotected.length + unknown.length === 0) {
+        return undefined;
+    }
+    if (isPilot) {
+        return `Consumers run as without Tidemark, but ${someOf([...unprotected, ...unknown])} cannot switch to the full mode yet`;
+    }
+    return unprotected.length > 0
+        ? `Consumers' offsets are not protected in a failover of ${someOf(unprotected)}`
+        : `Consumers' offsets may not be protected in a failover of ${someOf(unknown)}`;
+}
+
+function otherWarning(links, brokerLinks) {
+    if (links.length > 0) {
+        return "Consumer groups need attention";
+    }
+    return brokerLinks.length > 0 ? "Consumers may be affected by a problem on a broker" : undefined;
+}
+
+function linksToBrokers({fixes, skipped}) {
+    const urgent = fixes.filter(({urgency}) => urgency !== "ADVICE");
+    return [
+        ...(skipped ? [{text: "Skipped messages", sign: "failure", href: hrefOf({view: "report"})}] : []),
+        ...urgent.slice(0, 1).map(({urgency}) =>
+            ({text: `${count(urgent.length, "thing")} to fix now`, sign: URGENCIES[urgency], href: hrefOf({view: "brokers"})})),
+    ];
 }
 
 /** Leaves out the groups that would keep the summary amber for good. The list of groups still has them. */
 function withoutAbandoned(listing) {
     const isAbandoned = ({status, movedMillis}) => status === "STOPPED" && listing.timeMillis - movedMillis >= ABANDONED_MILLIS;
     const groups = listing.groups.filter((group) => !isAbandoned(group));
-    const stopped = listing.statuses.STOPPED - (listing.groups.length - groups.length);
+    const stopped = Math.max(0, (listing.statuses.STOPPED ?? 0) - (listing.groups.length - groups.length));
     return {...listing, groups, cut: isCut(listing), statuses: {...listing.statuses, STOPPED: stopped}};
 }
 
 /** The node counts statuses. It sorts groups that lose messages before all healthy groups, so the page counts those. */
 function groupLinks({groups, statuses, unknown, cut}) {
     const counted = (status, sign, some) =>
-        some > 0 ? [{text: `${number(some)} ${status}`, sign, href: hrefOf({status})}] : [];
+        some > 0 ? [{text: count(some, `${status} group`), sign, href: hrefOf({status})}] : [];
     const listed = (what, some) => some.length === 0 ? [] : [{
-        text: `${cut ? "≥ " : ""}${number(some.length)} ${what}`,
+        text: `${cut ? "≥ " : ""}${count(some.length, "group")} ${what}`,
         sign: "warning",
         href: hrefOf(some.length === 1 && !cut ? {group: some[0].group} : {view: "groups"}),
     }];
     return [
         ...counted("stalled", "failure", statuses.STALLED),
         ...counted("stopped", "stopped", statuses.STOPPED),
-        ...counted("unknown", "unknown", unknown),
+        ...(unknown > 0 ? [{text: `${count(unknown, "group")} with unknown status`, sign: "unknown", href: hrefOf({status: "unknown"})}] : []),
         ...counted("lagging", "warning", statuses.LAGGING),
         ...listed("with dead letters", groups.filter(hasDeadLetters)),
         ...listed("with expired messages", groups.filter(({expired}) => expired > 0)),
         ...listed("with messages in removed queues", groups.filter(({stranded}) => stranded > 0)),
         ...listed("with a lost reset", groups.filter((group) => hasCause(group, "reset-lost"))),
     ];
-}
-
-function judgeCluster(cluster, health) {
-    if (cluster.members.length === 0) {
-        return starting(cluster, health);
-    }
-    const findings = cluster.members.flatMap(findingsOf);
-    if (!health.ready) {
-        return notReady(cluster, health, findings);
-    }
-    if (cluster.leader === "") {
-        return {level: "warning", headline: "A leader is being elected", summary: responding(cluster), findings};
-    }
-    const blocked = whyNoWrites(cluster);
-    if (blocked !== "") {
-        return {level: "failure", headline: "Nothing can be committed", summary: blocked, findings};
-    }
-    return findings.length === 0
-        ? {level: "well", headline: "The cluster is healthy", summary: standing(cluster), findings}
-        : {level: "warning", headline: "The cluster works, but needs attention", summary: standing(cluster), findings};
-}
-
-/**
- * Builds the summary for a node that is not responding.
- *
- * @param node its name, or "" if it has never responded
- * @param lastAnswer the time of day of its last response, or ""
- */
-export function judgeSilence(node, lastAnswer) {
-    return {
-        level: "failure",
-        headline: `${node || "This node"} is not responding`,
-        summary: lastAnswer === ""
-            ? "It has not responded since the page was opened."
-            : `The data below is from ${lastAnswer}. The other members may be healthy.`,
-        findings: [{
-            what: "This page gets all its data from this node",
-            advice: "Open the page on another node, at that node's httpAddress and httpPort. "
-                + "Restart this node; its log shows why it stopped.",
-        }],
-    };
-}
-
-/** A node that loads its data or waits for others knows no members yet. */
-function starting(cluster, health) {
-    return {
-        level: "warning",
-        headline: `${cluster.node} is starting`,
-        summary: "It is not serving clients yet.",
-        findings: health.trouble.map((trouble) => ({what: trouble, advice: ""})),
-    };
-}
-
-function notReady(cluster, health, findings) {
-    const noLeader = cluster.leader === "";
-    const advice = noLeader
-        ? `${majority(cluster)} of the ${voters(cluster).length} voting members must be running `
-            + "and able to reach each other on their Raft ports. If only this node is cut off, "
-            + "the other nodes' pages show a leader, and clients can commit to them."
-        : "Clients that know other nodes fail over to them. Check that this node can reach the others' Raft ports.";
-    return {
-        level: "failure",
-        headline: noLeader ? `${cluster.node} has no leader` : `${cluster.node} cannot serve clients`,
-        summary: responding(cluster),
-        findings: [{what: `${cluster.node}: ${health.why}`, advice}, ...findings],
-    };
-}
-
-function findingsOf(member) {
-    if (!member.reachable) {
-        return [{
-            what: `${member.name} is not responding`,
-            advice: "Restart it; its log shows why it stopped. "
-                + `If its disk is lost: tidemark member replace ${member.name}`,
-        }];
-    }
-    const findings = member.trouble.map((trouble) => ({what: `${member.name} has a warning`, advice: trouble}));
-    if (member.behind > ENTRIES_BEHIND_MAX) {
-        findings.push({
-            what: `${member.name} is ${number(member.behind)} log entries behind`,
-            advice: "A member catches up after a restart. If the lag keeps growing, its disk or network is too slow.",
-        });
-    }
-    return findings;
-}
-
-function voters(cluster) {
-    return cluster.members.filter((member) => member.voter);
-}
-
-function majority(cluster) {
-    return Math.floor(voters(cluster).length / 2) + 1;
-}
-
-function responding(cluster) {
-    const reachable = cluster.members.filter((member) => member.reachable).length;
-    return `${reachable} of ${cluster.members.length} members are responding.`;
-}
-
-/** Returns why no write can succeed although there is a leader, or "". */
-function whyNoWrites(cluster) {
-    if (cluster.members.some(({name, log}) => name === cluster.leader && log === "FULL")) {
-        return `The log's disk is full on the leader ${cluster.leader}. Free some space there.`;
-    }
-    const stalled = voters(cluster).filter(({log}) => log === "STALLED").map(({name}) => name);
-    return voters(cluster).length - stalled.length < majority(cluster)
-        ? `A majority of the voters must store each write, but none is stored on ${stalled.join(", ")}.`
-        : "";
-}
-
-/** Whether the cluster can count on a voter to store writes, and to lead. */
-function isDependable({reachable, role, log, behind}) {
-    return reachable && (role === "LEADER" || role === "FOLLOWER") && log === "OK" && behind <= ENTRIES_BEHIND_MAX;
-}
-
-function standing(cluster) {
-    return `${cluster.leader} is the leader. ${responding(cluster)} ${tolerance(cluster)}`;
-}
-
-function tolerance(cluster) {
-    const spare = voters(cluster).filter(isDependable).length - majority(cluster);
-    if (spare > 0) {
-        return `The cluster tolerates the loss of ${spare} ${spare === 1 ? "voter" : "voters"}.`;
-    }
-    return voters(cluster).filter(({reachable}) => reachable).length > majority(cluster)
-        ? "Not all voters are healthy, so the loss of one may stop all commits."
-        : `If ${voters(cluster).length === 1 ? "the only" : "one more"} voter is lost, nothing can be committed.`;
 }

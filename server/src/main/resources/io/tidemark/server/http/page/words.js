@@ -40,6 +40,11 @@ export function since(millis, nowMillis) {
     return millis === 0 ? "–" : ago(nowMillis - millis);
 }
 
+/** As {@link since}, with the word "ago". */
+export function agoText(millis, nowMillis) {
+    return millis === 0 ? "–" : `${since(millis, nowMillis)} ago`;
+}
+
 /** How long something took: "0.8 ms", "12 ms", "1.2 s". */
 export function latency(seconds) {
     return seconds >= 1 ? `${SHORT.format(seconds)} s` : `${SHORT.format(seconds * 1_000)} ms`;
