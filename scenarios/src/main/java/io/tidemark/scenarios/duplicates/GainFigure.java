@@ -66,6 +66,16 @@ public record GainFigure(String name, Workload workload, Protocol protocol, bool
         VerdictWatch verdicts = new VerdictWatch(stage.tidemark(), master.name());
         verdicts.await("the pair observes", verdict -> verdict.kind().equals("observing"));
 
+        boolean repeatsWhileRunning = workload != Workload.PLAIN || protocol != Protocol.PULL;
+        // The figures leave out the first 30 s of a slave that has started late.
+        Tidemark.awaitValue(
+                "a figure for running consumers",
+                () -> {
+                    Repeats running = report(stage).brokers().get(0).running();
+                    return running != null && (running.peakWithout() > 0 || !repeatsWhileRunning);
+                },
+                true);
+
         Instant copied = deployment.awaitSave();
         Instant due = copied.plus(deployment.cycle().dividedBy(2));
         verdicts.await(
@@ -111,7 +121,7 @@ public record GainFigure(String name, Workload workload, Protocol protocol, bool
         stage.report()
                 .require(
                         "the forecast for running consumers had a peak of " + forecast.peakWithout(),
-                        (forecast.peakWithout() == 0) == (workload == Workload.PLAIN && protocol == Protocol.PULL));
+                        (forecast.peakWithout() > 0) == repeatsWhileRunning);
 
         long period = report(stage).brokers().get(0).periodMillis();
         stage.tidemark().cluster().killAll();

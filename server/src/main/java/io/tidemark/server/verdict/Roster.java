@@ -29,6 +29,9 @@ final class Roster {
     /** How long a slave may take to connect, cut its log back and catch up, before that counts as a fault. */
     private static final long REJOIN_MILLIS = 30_000;
 
+    /** After a master's start, consumers work off their backlog, and a slave's next copy can take a minute. */
+    private static final long MASTER_CATCH_UP_MILLIS = 65_000;
+
     /** By address, in the order of their first reports. */
     private final Map<String, Seat> seats = new LinkedHashMap<>();
 
@@ -41,7 +44,10 @@ final class Roster {
         final long joinedMillis;
         MemberReport report;
         long receivedMillis;
-        long restartedMillis;
+
+        /** When the process started, unless it may have run before this node listened. */
+        OptionalLong restartedMillis = OptionalLong.empty();
+
         int bytes;
         OptionalLong previousSession = OptionalLong.empty();
 
@@ -61,6 +67,14 @@ final class Roster {
 
         boolean isLive(long nowMillis) {
             return new Verdicts.Heard(report, nowMillis - receivedMillis).isLive();
+        }
+
+        boolean isLiveMaster(long nowMillis) {
+            return new Verdicts.Heard(report, nowMillis - receivedMillis).isLiveMaster();
+        }
+
+        boolean hasRestartedWithin(long millis, long nowMillis) {
+            return restartedMillis.isPresent() && nowMillis - restartedMillis.getAsLong() < millis;
         }
 
         boolean observesItsFirstMaster(long nowMillis) {
@@ -106,10 +120,15 @@ final class Roster {
                 || !seat.report.forecast().role().equals(report.forecast().role());
         if (seat == null) {
             seat = new Seat(report, nowMillis);
+            // A member that was running would have reported by now. This one has just got the plug-in, or a new
+            // address.
+            if (seats.values().stream().anyMatch(other -> nowMillis - other.joinedMillis >= Verdicts.FRESH_MILLIS)) {
+                seat.restartedMillis = OptionalLong.of(nowMillis);
+            }
             seats.put(report.address(), seat);
         } else if (seat.report.session() != report.session()) {
             seat.previousSession = OptionalLong.of(seat.report.session());
-            seat.restartedMillis = nowMillis;
+            seat.restartedMillis = OptionalLong.of(nowMillis);
             seat.firstLink = "";
         }
         if (seat.firstLink.isEmpty()) {
@@ -142,13 +161,15 @@ final class Roster {
         return seat != null
                 && seat.report.equals(report)
                 && hasLiveMaster(nowMillis)
-                && (seat.previousSession.isEmpty() || nowMillis - seat.restartedMillis >= CATCH_UP_MILLIS);
+                && !seat.hasRestartedWithin(CATCH_UP_MILLIS, nowMillis)
+                && seats.values().stream()
+                        .noneMatch(each -> each.isLiveMaster(nowMillis)
+                                && each.hasRestartedWithin(MASTER_CATCH_UP_MILLIS, nowMillis));
     }
 
     /** Without one, a slave compares its table with offsets that no longer move, and finds nothing at stake. */
     private boolean hasLiveMaster(long nowMillis) {
-        return seats.values().stream()
-                .anyMatch(seat -> new Verdicts.Heard(seat.report, nowMillis - seat.receivedMillis).isLiveMaster());
+        return seats.values().stream().anyMatch(seat -> seat.isLiveMaster(nowMillis));
     }
 
     /** A member that first reports after another's last report is that member at a new address, as with a pod. */

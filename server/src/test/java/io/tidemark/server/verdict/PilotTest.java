@@ -38,6 +38,7 @@ class PilotTest {
     private long nowMillis;
     private long session = 1;
     private long sequence;
+    private long slaveRepeats;
     private String mode = "observe";
     private String kind = "observing";
     private boolean knowsRetirement;
@@ -132,12 +133,40 @@ class PilotTest {
         report(100);
         session++;
         report(4_000);
-        nowMillis += 30_000;
+        nowMillis += 65_000;
         report(200);
 
         assertThat(node.checks().get(0).stake())
                 .extracting("meanWithout", "peakWithout")
                 .containsExactly(150L, 200L);
+    }
+
+    /** The guide restarts the slave with the jar, and then the master. */
+    @Test
+    void theStakeLeavesOutTheFirstStartOfAMasterWithThePlugin() {
+        reportAsSlave("", "s:4001");
+        for (int i = 0; i < 10; i++) {
+            nowMillis += 3_000;
+            reportAsSlave("", "s:4001");
+        }
+        slaveRepeats = 4_365;
+        for (int i = 0; i < 20; i++) {
+            report(4_365);
+            reportAsSlave("", "s:4002");
+        }
+        LongStream.range(0, 3).forEach(i -> report(210));
+
+        assertThat(node.checks().get(0).stake()).extracting("peakWithout").isEqualTo(210L);
+    }
+
+    /** Under a controller, that master returns as the slave. */
+    @Test
+    void theStakeLeavesOutTheFirstStartOfASlaveWithThePlugin() {
+        LongStream.range(0, 10).forEach(i -> report(210));
+        slaveRepeats = 4_365;
+        reportAsSlave("", "s:4001");
+
+        assertThat(node.checks().get(0).stake()).extracting("peakWithout").isEqualTo(210L);
     }
 
     @Test
@@ -240,7 +269,8 @@ class PilotTest {
     }
 
     private void reportAsSlave(String broker, String link) {
-        Forecast forecast = new Forecast(Verdict.UNPROTECTED, kind, "Cause", "", "slave", 0, -1, 0, 0, List.of());
+        Forecast forecast =
+                new Forecast(Verdict.UNPROTECTED, kind, "Cause", "", "slave", 0, -1, slaveRepeats, 0, List.of());
         assertThat(node.report(
                         broker,
                         new MemberReport(
