@@ -1,6 +1,8 @@
 # A stock RocketMQ broker whose init container adds the plug-in. Copy the init container, the volumes, their mounts and
 # JAVA_OPT_EXT into your brokers' pods. The addresses are those of a release "tidemark" in the namespace "default".
 # Without TLS and accounts, leave out the Secret and the last three properties. See docs/operating/kubernetes.md.
+# The broker only observes until you change tidemark.mode to full. That property overrides tidemarkMode in a broker.conf,
+# so leave it out for a broker that already has its mode there.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -41,6 +43,7 @@ spec:
             tidemark-0.tidemark-headless.default.svc.cluster.local:10911,\
             tidemark-1.tidemark-headless.default.svc.cluster.local:10911,\
             tidemark-2.tidemark-headless.default.svc.cluster.local:10911
+            -Dtidemark.mode=observe
             -Dtidemark.tlsTrust=/etc/tidemark/ca.crt
             -Dtidemark.account=broker
             -Dtidemark.secretKeyFile=/etc/tidemark/broker.secret"

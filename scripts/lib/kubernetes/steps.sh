@@ -131,6 +131,9 @@ runs_the_example_broker() {
 
     follow 'Connect brokers and applications'
 
+    await prints '^broker-a +OBSERVING' tidemark brokers list
+    follow 'Connect brokers and applications' 2
+
     await prints 'boot success' kubectl logs broker-a
     await prints success mqadmin updateTopic -c DefaultCluster -t orders -r 1 -w 1
     prints success mqadmin updateSubGroup -c DefaultCluster -g billing

@@ -165,6 +165,16 @@ class ChartTest {
     }
 
     @Test
+    void theExampleBrokerObservesFirst() throws IOException {
+        JsonNode broker = Tools.manifests(Files.readString(Path.of(Release.CHART, "examples/broker.yaml")))
+                .get(0);
+
+        assertThat(broker.at("/spec/containers/0/env").findValuesAsText("value"))
+                .flatMap(value -> List.of(value.split(" ", -1)))
+                .contains("-Dtidemark.mode=observe");
+    }
+
+    @Test
     void claimTurnsOnBackupsWithTheBootstrapsAccess() {
         assertThat(Release.render().all("CronJob")).isEmpty();
 
