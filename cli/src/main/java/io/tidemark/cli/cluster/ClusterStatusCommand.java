@@ -49,6 +49,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
     private static final List<String> TABLE_COLUMNS =
             List.of("name", "role", "client", "term", "applied", "positions", "tableHash", "version", "trouble");
 
+    private static final String EFFECT = "Brokers that observe, and their consumers, are not affected.";
+
     private final Terminal terminal;
 
     @Mixin
@@ -88,7 +90,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         }
         Optional<String> blocked = leader.flatMap(found -> whyNoWrites(found, cluster));
         if (blocked.isPresent()) {
-            terminal.say("nothing can be committed: " + blocked.get() + ".");
+            terminal.say("nothing can be committed: " + blocked.get() + ". " + EFFECT);
             return ExitCode.UNAVAILABLE;
         }
         if (output.forPeople()) {
@@ -154,7 +156,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     + " did not respond in time. A node on an overloaded"
                     + " host may still be running. Try again, or raise --answer-timeout.";
         } else if (cluster.nodes().stream().anyMatch(node -> node.status().isPresent())) {
-            return "there is no leader: nothing can be committed until a majority of the voters is running.";
+            return "there is no leader: nothing can be committed until a majority of the voters is running. " + EFFECT;
         }
         return "no node reported its status, for the reasons above."
                 + (servers.areNamed(terminal)
