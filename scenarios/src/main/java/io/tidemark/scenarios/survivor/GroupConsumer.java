@@ -101,6 +101,7 @@ final class GroupConsumer implements AutoCloseable {
         DefaultLitePullConsumer consumer =
                 new DefaultLitePullConsumer(group, release == Distribution.V4_9 ? new LitePullOfVersion4() : null);
         lite = consumer;
+        closing = false;
         configure(consumer);
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         consumer.start();
