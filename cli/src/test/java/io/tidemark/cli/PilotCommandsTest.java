@@ -117,6 +117,10 @@ class PilotCommandsTest {
                         "broker-a OBSERVING restart 400 1 815 - 2h",
                         "billing broker-a 390 805",
                         "broker-a: They keep their own offsets. 1 group: caches.");
+        assertThat(report.out())
+                .startsWith("Conclusion:")
+                .contains("WITHOUT TIDEMARK", "in messages", "Terms:", "Full mode: ");
+        assertThat(report.out().lines()).allMatch(line -> line.length() <= 100);
         assertThat(report.out()).contains("failovers are left out", "Switch to the full mode");
         assertThat(node.run("brokers report -o json").out()).contains("\"periodMillis\":7200000", "\"covered\":false");
     }

@@ -1,6 +1,7 @@
 package io.tidemark.broker.survivor;
 
 import io.tidemark.broker.sync.port.PluginLog;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -17,6 +18,9 @@ public final class SavedMessages {
     private final BiConsumer<String, String> history;
     private final PluginLog logger;
     private final AtomicLong total = new AtomicLong();
+
+    /** Guarded by itself, as are additions to the total, so that a count never lacks its ranges. */
+    private final SkippedRanges skipped = new SkippedRanges();
 
     // The following fields belong to the thread that calls record.
     private long recorded;
@@ -43,8 +47,20 @@ public final class SavedMessages {
                 + " resume=" + resume);
     }
 
-    void add(long messages) {
-        total.addAndGet(messages);
+    /** Adds the messages from one offset up to another, which is excluded. */
+    void add(Position position, long from, long to, HostBroker broker) {
+        if (!observes) {
+            total.addAndGet(to - from);
+            return;
+        }
+        logger.info("a consumer skips messages, because its offset counts some that this master never got: " + position
+                + " skips=" + (to - from) + " resume=" + from);
+        long storedMillis = broker.storeMillis(position, from);
+        boolean isBroadcasting = broker.isBroadcasting(position.group);
+        synchronized (skipped) {
+            skipped.add(position, from, to - 1, storedMillis, isBroadcasting);
+            total.addAndGet(to - from);
+        }
     }
 
     /** Records the messages that were added since the last record, once the broker has been attached for a while. */
@@ -53,6 +69,12 @@ public final class SavedMessages {
         if (added == 0 || !isAttached) {
             postponedNanos = nowNanos;
         } else if (nowNanos - postponedNanos >= RECORD_NANOS) {
+            List<String> notes;
+            synchronized (skipped) {
+                notes = skipped.takeNotes();
+                added = total.get() - recorded;
+            }
+            notes.forEach(note -> history.accept(SkippedRanges.KIND, note));
             recorded += added;
             postponedNanos = nowNanos;
             history.accept(

@@ -229,7 +229,7 @@ final class WatchedPosition {
         long from = offset == 0 ? 0 : Math.max(countedEnd, resumeFor(offset));
         long to = offset > from ? Math.min(offset, watch.broker.queueEnd(position)) : from;
         if (to > from) {
-            watch.saved.add(to - from);
+            watch.saved.add(position, from, to, watch.broker);
             countedEnd = to;
         }
     }

@@ -38,6 +38,11 @@ final class FakeHost implements HostBroker {
     }
 
     @Override
+    public long storeMillis(Position position, long offset) {
+        return 1_000 + offset;
+    }
+
+    @Override
     public long clamp(Position position, long offset, long logPosition) {
         return Math.min(offset, Math.min(end, logPosition));
     }

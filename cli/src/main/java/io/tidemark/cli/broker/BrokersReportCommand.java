@@ -20,8 +20,9 @@ import picocli.CommandLine.Mixin;
         name = "report",
         description = {
             "Shows what Tidemark gains, or would gain in full mode.",
-            "The report has the ways to lose messages, the messages that a failover would repeat if consumers keep running and if they restart, the top groups,"
-                    + " the things to fix, the failovers so far, and a conclusion. CSV has only the brokers."
+            "The report begins with the messages that consumers have skipped, and the commands that deliver them. It then has a conclusion,"
+                    + " the ways to lose messages with RocketMQ's own remedies, the messages that a failover would repeat if consumers keep running and if they restart, the top groups,"
+                    + " the things to fix, and the failovers so far. CSV has only the brokers."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark brokers report")
@@ -45,7 +46,7 @@ final class BrokersReportCommand implements Callable<Integer> {
         if (site.checks().isEmpty()) {
             throw new CommandFailedException(ExitCode.NOT_FOUND, site.report().conclusion());
         } else if (output.forPeople()) {
-            new ReportText(terminal, output, site.report()).printGain();
+            new ReportText(terminal, output, site.report()).printGain(new SkipText(terminal, servers, site.report()));
         } else {
             ReportRows.print(terminal, output, site);
         }

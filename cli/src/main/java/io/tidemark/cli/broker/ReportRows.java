@@ -70,7 +70,8 @@ final class ReportRows {
                             "failovers",
                             "fixes",
                             "conclusion",
-                            "losses"))) {
+                            "losses",
+                            "skips"))) {
                 rows.row(
                         periodOf(site),
                         brokers,
@@ -81,7 +82,8 @@ final class ReportRows {
                                 .toList(),
                         report.fixes(),
                         report.conclusion(),
-                        report.losses());
+                        report.losses(),
+                        report.skips());
             }
             report.failovers().note().lines().forEach(terminal::say);
             return;

@@ -6,6 +6,7 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerStatus;
 import io.tidemark.core.report.BrokerSummary;
 import io.tidemark.core.report.Fix;
+import io.tidemark.core.report.Loss;
 import io.tidemark.core.report.Repeats;
 import io.tidemark.core.report.SiteReport;
 import io.tidemark.core.report.Words;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the parts of a node's report for people. */
 record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
@@ -35,16 +37,24 @@ record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
         printFixes();
     }
 
-    void printGain() throws IOException {
-        if (!report.losses().isEmpty()) {
-            terminal.paragraph(0, "How messages can be lost when one replica fails:");
-            report.losses().forEach(loss -> terminal.paragraph(2, Words.some(loss.brokers()) + ": " + loss.text()));
-            terminal.out().println();
-        }
-        terminal.paragraph(0, "Messages that one failover would repeat on average, without and with Tidemark:");
+    void printGain(SkipText skips) throws IOException {
+        skips.printOpen();
+        terminal.paragraph(0, "Conclusion:");
+        // One sentence to a line.
+        Stream.of(report.conclusion().split("(?<=\\.) (?=[A-Z])")).forEach(sentence -> terminal.paragraph(2, sentence));
+        printLosses();
+        heading("What consumers would receive twice after one failover, in messages, on average");
         try (RowPrinter rows = output.rows(
                 terminal,
-                List.of("broker", "state", "ifConsumers", "without", "with", "peak", "peakTime", "periodMillis"))) {
+                List.of(
+                        "broker",
+                        "state",
+                        "ifConsumers",
+                        "withoutTidemark",
+                        "withIt",
+                        "peak",
+                        "peakTime",
+                        "periodMillis"))) {
             for (BrokerSummary broker : report.brokers()) {
                 if (broker.running() != null) {
                     print(rows, broker, "keep running", broker.running());
@@ -56,9 +66,8 @@ record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
                 }
             }
         }
-        terminal.paragraph(2, report.method());
         if (!report.topGroups().isEmpty()) {
-            heading("Groups that repeat most without Tidemark, if they restart");
+            heading("Groups that repeat most without Tidemark if their consumers restart, in messages");
             try (RowPrinter rows = output.rows(terminal, List.of("group", "broker", "mean", "peak"))) {
                 for (SiteReport.Group group : report.topGroups()) {
                     rows.row(group.group(), group.broker(), group.mean(), group.peak());
@@ -71,8 +80,33 @@ record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
                 .limit(FAILOVERS_SHOWN)
                 .forEach(row -> terminal.paragraph(2, Words.time(row.timeMillis()) + " " + row.inWords()));
         report.failovers().note().lines().forEach(note -> terminal.paragraph(2, note));
-        terminal.out().println();
-        terminal.paragraph(0, report.conclusion());
+        skips.printPast();
+        heading("Terms");
+        report.legend().forEach(term -> terminal.paragraph(2, term.term() + ": " + term.meaning()));
+    }
+
+    private void printLosses() {
+        List<Loss> losses = report.losses();
+        if (!losses.isEmpty()) {
+            heading("How messages can be lost when one replica fails");
+        }
+        for (int i = 0; i < losses.size(); i++) {
+            Loss loss = losses.get(i);
+            terminal.paragraph(2, Words.some(loss.brokers()) + ": " + loss.problem());
+            if (loss.remedy().isEmpty()) {
+                continue;
+            }
+            terminal.paragraph(4, "Cause: " + loss.cause() + ". " + loss.outlook());
+            Loss above = i == 0 ? null : losses.get(i - 1);
+            if (above != null
+                    && above.remedy().equals(loss.remedy())
+                    && above.cost().startsWith(loss.cost())) {
+                terminal.paragraph(4, "Without Tidemark: as above.");
+            } else {
+                terminal.paragraph(4, "Without Tidemark: " + loss.remedy());
+                terminal.paragraph(4, "Its cost: " + loss.cost());
+            }
+        }
     }
 
     private static void print(RowPrinter rows, BrokerSummary broker, String consumers, Repeats repeats)

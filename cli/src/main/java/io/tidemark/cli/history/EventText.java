@@ -9,6 +9,7 @@ import io.tidemark.client.HistoryEvent;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.report.BrokerEvent;
 import io.tidemark.core.report.BrokerNote;
+import io.tidemark.core.report.SkipNote;
 import io.tidemark.core.report.Words;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public final class EventText {
                         ? Stream.ofNullable(ofBrokers.get(event.revision()))
                                 .map(BrokerEvent::inWords)
                                 .toList()
-                        : lines(event, chosen);
+                        : skips(event, defaultBroker).orElseGet(() -> lines(event, chosen));
                 for (String line : lines) {
                     rows.row(
                             event.revision(),
@@ -61,6 +62,12 @@ public final class EventText {
         return event.kind() == HistoryEvent.Kind.CLAIM
                 && event.group().isEmpty()
                 && !event.subject().startsWith("owner ");
+    }
+
+    private static Optional<List<String>> skips(HistoryEvent event, String defaultBroker) {
+        return BrokerEvent.brokerOf(event.subject(), defaultBroker)
+                .flatMap(broker ->
+                        SkipNote.parse(event.group(), event.reason()).map(note -> List.of(note.inWords(broker))));
     }
 
     /** Only an event's first row has the reason. */

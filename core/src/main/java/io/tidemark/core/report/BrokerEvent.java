@@ -107,7 +107,7 @@ public record BrokerEvent(
         return new BrokerEvent(revision, timeMillis, broker, kind, sum, upperBound, detail);
     }
 
-    /** Returns the event as one plain sentence, such as "broker-a failed over from A to B; 24 repeats avoided". */
+    /** Returns the event as one plain sentence, such as "broker-a failed over from A to B; Tidemark avoided 24 repeated messages". */
     @JsonProperty
     public String headline() {
         if (failover == null) {
@@ -124,6 +124,11 @@ public record BrokerEvent(
         return broker + what + failover.master() + "; " + gain(List.of(this));
     }
 
+    /** Returns the number of messages that consumers did skip, because the broker only observed. */
+    public long skipped() {
+        return failover != null && failover.isObserved() ? failover.skips() : 0;
+    }
+
     public String inWords() {
         return (headline() + (kind.equals("claim") && !detail.isEmpty() ? ": " : ". ") + detail).strip();
     }
@@ -136,8 +141,8 @@ public record BrokerEvent(
                 .entrySet()
                 .stream()
                 .filter(mode -> mode.getValue().size() > 1)
-                .map(mode ->
-                        "Total in " + (mode.getKey() ? "observe" : "full") + " mode: " + gain(mode.getValue()) + ".")
+                .map(mode -> (mode.getKey() ? "Total while observing: " : "Total in the full mode: ")
+                        + gain(mode.getValue()) + ".")
                 .collect(Collectors.joining(" "));
     }
 
@@ -145,9 +150,9 @@ public record BrokerEvent(
         List<FailoverNote> notes =
                 rows.stream().map(row -> Objects.requireNonNull(row.failover)).toList();
         long skips = notes.stream().mapToLong(FailoverNote::skips).sum();
-        return (rows.stream().anyMatch(BrokerEvent::upperBound) ? "up to " : "")
-                + Words.count(notes.stream().mapToLong(FailoverNote::repeats).sum(), "repeat")
-                + (skips == 0 ? "" : " and " + Words.count(skips, "skip"))
-                + (notes.get(0).isObserved() ? " would have been avoided" : " avoided");
+        return (notes.get(0).isObserved() ? "the full mode would have avoided " : "Tidemark avoided ")
+                + (rows.stream().anyMatch(BrokerEvent::upperBound) ? "up to " : "")
+                + Words.count(notes.stream().mapToLong(FailoverNote::repeats).sum(), "repeated message")
+                + (skips == 0 ? "" : " and " + Words.count(skips, "skipped message"));
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,5 +31,15 @@ public record BrokerFacts(
     /** Returns a copy for an account that may not learn the names of groups. */
     public BrokerFacts withoutGroups() {
         return new BrokerFacts(check.withoutGroups(), claim, running, peakMillis, reports, voters);
+    }
+
+    /** Returns a setting's value in the last report of the master that holds the claim. */
+    Optional<String> setting(String name) {
+        return reports.stream()
+                .filter(report -> claim != null && report.address().equals(claim.owner()))
+                .flatMap(report -> report.settings().stream())
+                .filter(setting -> setting.startsWith(name + "="))
+                .map(setting -> setting.substring(name.length() + 1))
+                .findFirst();
     }
 }

@@ -38,6 +38,9 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
         if (kind.equals("REWIND")) {
             return reason.startsWith("reset lost") ? "reset lost" : "backward move";
         }
+        if (kind.equals("CLAIM") && reason.startsWith(SkipNote.KIND + ": ")) {
+            return "skipped messages";
+        }
         return kind.equals("CLAIM") && reason.startsWith("mixed-filters: ") ? "filters" : kind.toLowerCase(Locale.ROOT);
     }
 
@@ -78,7 +81,8 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
         return facts.getOrDefault(key, "");
     }
 
-    private long number(String key) {
+    /** Returns a fact's number, or 0. */
+    long number(String key) {
         return fact(key).matches("[0-9]{1,15}") ? Long.parseLong(fact(key)) : 0;
     }
 }

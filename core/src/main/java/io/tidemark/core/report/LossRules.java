@@ -27,19 +27,20 @@ final class LossRules {
         this.hasSlaves = facts.check().verdict().members().size() > 1;
     }
 
-    List<Loss> apply(SiteReport.Failovers failovers) {
+    List<Loss> apply() {
         if (possibleMasters().findAny().isEmpty()) {
             return only(Loss.UNKNOWN, "Not known until its master reports, with a jar and nodes of 0.7.0 or later.");
         }
         if (hasDledger) {
             release("5\\.[2-5]\\..*")
                     .ifPresent(release -> add(
-                            "dledger-recovery",
+                            Loss.DLEDGER,
                             "DLedger in " + release,
                             "rocksdb-queues",
-                            "After its crash, a replica never delivers some messages of its log"));
+                            "After its crash, a replica never delivers some messages of its log",
+                            LossRemedy.DLEDGER_REPAIR));
         } else {
-            addShortLog(failovers);
+            addShortLog();
         }
         if (hasSlaves) {
             release("5\\.5\\.0")
@@ -47,13 +48,14 @@ final class LossRules {
                             "uncopied-offsets",
                             release,
                             "pop-records",
-                            "A slave copies no offsets, so a group that starts on it can skip its whole backlog"));
+                            "A slave copies no offsets, so a group that starts on it can skip its whole backlog",
+                            LossRemedy.UPGRADE));
         }
         return found.isEmpty() ? only("none", "Its settings and release have none of the known risks.") : found;
     }
 
     /** Adds the effects of a next master whose log lacks the tail. */
-    private void addShortLog(SiteReport.Failovers failovers) {
+    private void addShortLog() {
         // RocketMQ 5 waits for no slave with inSyncReplicas=1, even as a SYNC_MASTER.
         Optional<String> early = setting("inSyncReplicas=[01]");
         Optional<String> lag = !hasSlaves
@@ -69,53 +71,85 @@ final class LossRules {
         String cause = both(lag, flush, ", ");
         String event = "After "
                 + both(lag.map(any -> "the promotion of a lagging slave"), flush.map(any -> "a power cut"), " or ");
-        long skips = failovers.rows().stream()
-                .mapToLong(row -> row.failover() != null && row.broker().equals(broker)
-                        ? row.failover().skips()
-                        : 0)
-                .sum();
+        boolean isElected = hasController && hasSlaves;
+        List<String> replication = isElected || lag.isEmpty()
+                ? List.of()
+                : Stream.concat(
+                                setting("brokerRole=ASYNC_MASTER").map(any -> "brokerRole=SYNC_MASTER").stream(),
+                                early.map(any -> "inSyncReplicas=2").stream())
+                        .toList();
+        LossRemedy remedy =
+                isElected ? LossRemedy.ALL_ACKNOWLEDGE : LossRemedy.synchronous(replication, flush.isPresent());
         add(
-                "skipping-consumers",
+                Loss.SKIPS,
                 cause,
                 "slave-reads",
-                event + ", consumers that keep running skip new messages"
-                        + (skips == 0 ? "" : "; the recorded failovers put " + Words.number(skips) + " at stake"));
-        if (hasController && lag.isPresent()) {
-            setting("timerWheelEnable=true")
-                    .ifPresent(timers -> add(
-                            "timer-fail-back",
-                            cause + ", " + timers,
-                            "rocksdb-timers",
-                            "A deposed master that is elected again can lose timer messages"));
+                event + ", consumers that keep running skip new messages",
+                hasSlaves && !isElected ? remedy.withUnconfirmedReads() : remedy);
+        if (isElected) {
+            addTimers(cause, remedy);
         }
         if (!hasController || early.isPresent() || flush.isPresent()) {
             found.add(loss(
                     "lost-tail",
                     cause,
                     false,
-                    event + ", the last acknowledged messages are gone",
-                    "The full mode does not prevent this. Synchronous writes do."));
+                    event + ", the last messages that producers sent successfully are gone",
+                    "The full mode does not prevent this.",
+                    remedy));
+        }
+    }
+
+    /** Jars up to 0.7.0 do not report whether the broker has had a timer message. */
+    private void addTimers(String cause, LossRemedy remedy) {
+        boolean hasHadOne = setting("timerMessages=true").isPresent();
+        if (hasHadOne || setting("timerMessages=false").isEmpty()) {
+            setting("timerWheelEnable=true")
+                    .ifPresent(timers -> add(
+                            "timer-fail-back",
+                            cause + ", " + timers,
+                            "rocksdb-timers",
+                            "A former master that is elected again can lose timer messages"
+                                    + (hasHadOne ? "" : ", if you send any"),
+                            remedy));
         }
     }
 
     /** Adds a loss that the full mode prevents, unless the verdict has an exception of this kind. */
-    private void add(String kind, String cause, String exception, String problem) {
+    private void add(String kind, String cause, String exception, String problem, LossRemedy remedy) {
         boolean isPrevented =
                 facts.check().uncovered().stream().noneMatch(each -> each.kind().equals(exception));
         String outlook = !isPrevented
                 ? "The full mode does not prevent this until you fix " + exception + "."
-                : BrokerState.of(facts.check()) == BrokerState.PROTECTED
+                : isProtected()
                         ? "The full mode is on, and prevents this."
-                        : "The full mode prevents this.";
-        found.add(loss(kind, cause, isPrevented, problem, outlook));
+                        : facts.check().verdict().observing()
+                                ? "The full mode would prevent this."
+                                : "The full mode prevents this while the broker is protected.";
+        found.add(loss(kind, cause, isPrevented, problem, outlook, remedy));
     }
 
-    private Loss loss(String kind, String cause, boolean isPrevented, String problem, String outlook) {
-        return new Loss(List.of(broker), kind, cause, isPrevented, problem + " (" + cause + "). " + outlook);
+    private boolean isProtected() {
+        return BrokerState.of(facts.check()) == BrokerState.PROTECTED;
+    }
+
+    private Loss loss(
+            String kind, String cause, boolean isPrevented, String problem, String outlook, LossRemedy remedy) {
+        return new Loss(
+                List.of(broker),
+                kind,
+                cause,
+                isPrevented,
+                problem + " (" + cause + "). " + outlook,
+                problem + ".",
+                outlook,
+                !(isPrevented && isProtected()),
+                remedy.text(),
+                remedy.cost());
     }
 
     private List<Loss> only(String kind, String text) {
-        return List.of(new Loss(List.of(broker), kind, "", false, text));
+        return List.of(new Loss(List.of(broker), kind, "", false, text, text, "", false, "", ""));
     }
 
     private Stream<MemberReport> possibleMasters() {

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param brokers worst first, like {@code fixes}
  * @param mostAtStake the name of the broker that gains most; "" without figures
  * @param leftOut the warning that views of groups and plans of changes need if some brokers have no plug-in; or ""
- * @param method what the figures count
+ * @param method what the figures leave out
+ * @param skipped the sentence that leads the report while a skip is open; or ""
+ * @param skips the open ones first; empty unless the failovers were read
  */
 public record SiteReport(
         long timeMillis,
@@ -33,7 +35,10 @@ public record SiteReport(
         Failovers failovers,
         String leftOut,
         String method,
-        List<Loss> losses) {
+        List<Loss> losses,
+        String skipped,
+        List<Skip> skips,
+        List<Term> legend) {
     /** How a broker gets the plug-in. */
     public static final String BEGIN =
             "Run your site's brokers/install on the broker's host, and restart the broker. Without a site, copy the tidemark-broker jar into its lib/ directory, and add tidemarkServers=HOST:PORT,... and tidemarkMode=observe to its broker.conf.";
@@ -43,6 +48,10 @@ public record SiteReport(
     public SiteReport {
         // A node of 0.6.0 sends none.
         losses = Objects.requireNonNullElse(losses, List.of());
+        // Nor does one of 0.7.0 send these.
+        skipped = Objects.requireNonNullElse(skipped, "");
+        skips = Objects.requireNonNullElse(skips, List.of());
+        legend = Objects.requireNonNullElse(legend, Term.LEGEND);
     }
 
     /** One group's share of a broker's repeats without Tidemark, if its consumers restart. */
@@ -71,12 +80,18 @@ public record SiteReport(
         }
     }
 
+    /** Computes the report without the offsets of skipped messages. */
+    public static SiteReport of(long timeMillis, List<BrokerFacts> facts, List<String> retired, Failovers failovers) {
+        return of(timeMillis, facts, retired, failovers, SkipHistory.NONE);
+    }
+
     /**
      * Computes the report.
      *
      * @param retired the brokers that have no plug-in on purpose
      */
-    public static SiteReport of(long timeMillis, List<BrokerFacts> facts, List<String> retired, Failovers failovers) {
+    public static SiteReport of(
+            long timeMillis, List<BrokerFacts> facts, List<String> retired, Failovers failovers, SkipHistory history) {
         List<BrokerSummary> brokers = new ArrayList<>();
         List<Fix> fixes = new ArrayList<>();
         List<Group> groups = new ArrayList<>();
@@ -99,7 +114,8 @@ public record SiteReport(
         boolean isPilot = facts.stream()
                 .map(BrokerFacts::check)
                 .anyMatch(check -> check.verdict().observing() || BrokerState.of(check) == BrokerState.OBSERVING);
-        List<Loss> losses = Loss.of(facts, failovers);
+        List<Loss> losses = Loss.of(facts);
+        List<Skip> skips = history.skips(timeMillis, facts, failovers);
         Conclusion conclusion = new Conclusion(brokers, most, fixes, losses, failovers);
         return new SiteReport(
                 timeMillis,
@@ -114,8 +130,11 @@ public record SiteReport(
                         .toList(),
                 failovers,
                 leftOut(brokers, retired),
-                "Consumers that keep running repeat only delayed and timer messages, retries, checked transactions and what they read with POP. The figures include the messages that a group's filter leaves out. They omit what has not reached Tidemark yet, which repeats with it too: the last pull, or up to 10 s for a lite pull consumer, and usually up to 0.3 s before that.",
-                losses);
+                Term.NOT_COUNTED,
+                losses,
+                Skip.headline(skips),
+                skips,
+                Term.LEGEND);
     }
 
     static long gain(BrokerSummary broker) {

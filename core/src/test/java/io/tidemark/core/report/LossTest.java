@@ -1,7 +1,9 @@
 package io.tidemark.core.report;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
@@ -17,9 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LossTest {
 
+    private static final long PERIOD_MILLIS = 48 * 3_600_000L;
+
     private Verdict verdict = Verdict.UNPROTECTED;
     private String kind = "observing";
-    private long periodMillis = 48 * 3_600_000L;
+    private Stake stake = new Stake(PERIOD_MILLIS, 3, 5, 1, 2, List.of());
     private List<Uncovered> exceptions = List.of();
 
     @ParameterizedTest
@@ -35,9 +39,50 @@ class LossTest {
         5.2.0 | 3 | enableDLegerCommitLog=true brokerRole=SLAVE        | dledger-recovery
         5.5.1 | 2 | enableControllerMode=true allAckInSyncStateSet=true flushDiskType=ASYNC_FLUSH inSyncReplicas=1 | none
         5.5.1 | 2 | enableControllerMode=true allAckInSyncStateSet=false timerWheelEnable=true inSyncReplicas=2    | skipping-consumers timer-fail-back
+        5.5.1 | 2 | enableControllerMode=true allAckInSyncStateSet=false timerWheelEnable=true timerMessages=false | skipping-consumers
+        5.5.1 | 2 | enableControllerMode=true allAckInSyncStateSet=false timerWheelEnable=true timerMessages=true  | skipping-consumers timer-fail-back
         """)
     void lossesFollowFromTheSettingsAndTheRelease(String release, int replicas, String settings, String kinds) {
         assertThat(report(release, replicas, settings).losses()).map(Loss::kind).containsExactly(kinds.split(" ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        5.3.3 | 1 | flushDiskType=ASYNC_FLUSH                                          | Set flushDiskType=SYNC_FLUSH on
+        4.9.7 | 2 | brokerRole=ASYNC_MASTER inSyncReplicas=                            | Set brokerRole=SYNC_MASTER on
+        5.3.3 | 2 | brokerRole=SYNC_MASTER inSyncReplicas=1 flushDiskType=SYNC_FLUSH   | Set inSyncReplicas=2 on
+        5.3.3 | 2 | brokerRole=ASYNC_MASTER inSyncReplicas=1 flushDiskType=ASYNC_FLUSH | Set brokerRole=SYNC_MASTER, inSyncReplicas=2 and flushDiskType=SYNC_FLUSH on
+        5.5.1 | 2 | enableControllerMode=true allAckInSyncStateSet=false inSyncReplicas=1 timerWheelEnable=true | Set allAckInSyncStateSet=true on
+        5.5.0 | 2 | brokerRole=SYNC_MASTER inSyncReplicas=2                            | Upgrade to RocketMQ 5.5.1
+        """)
+    void aLossThatRocketMqCanRemoveHasItsRemedyAndIsNoReasonToSwitch(
+            String release, int replicas, String settings, String remedy) {
+        SiteReport report = report(release, replicas, settings);
+
+        assertThat(report.conclusion()).startsWith("This site gains little").contains(remedy);
+        assertThat(report.losses())
+                .allSatisfy(loss -> assertThat(new String(JsonBody.encode(loss), UTF_8))
+                        .contains("\"remedy\":\"" + remedy, "\"active\":true")
+                        .containsPattern("\"cost\":\"[A-Z]"));
+    }
+
+    @Test
+    void theFullModeDoesNotClaimToPreventALossThatRemains() {
+        verdict = Verdict.PROTECTED;
+
+        assertThat(report("5.3.3", 2, "brokerRole=ASYNC_MASTER").conclusion())
+                .contains("can still be lost", "brokerRole=SYNC_MASTER")
+                .doesNotContain("prevents losses");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 400, 0, This site gains little", "1, 4000, 0, Switch", "2, 400, 0, Switch", "2, 400, 399, This site"
+    })
+    void repeatsAreAReasonToSwitchOnlyIfTheFullModeAvoidsMany(int replicas, long without, long with, String advice) {
+        stake = new Stake(PERIOD_MILLIS, without, 2 * without, with, 2 * with, List.of());
+
+        assertThat(report("5.3.3", replicas, "flushDiskType=SYNC_FLUSH").conclusion())
+                .startsWith(advice);
     }
 
     @Test
@@ -53,7 +98,7 @@ class LossTest {
 
     @Test
     void aMinuteIsTooEarly() {
-        periodMillis = 55_000;
+        stake = new Stake(55_000, 3, 5, 1, 2, List.of());
         assertThat(dledger().conclusion())
                 .startsWith("It is too early")
                 .contains("55s", "1 way")
@@ -118,8 +163,9 @@ class LossTest {
                         Collections.nCopies(replicas, member)),
                 exceptions,
                 verdict != Verdict.UNKNOWN,
-                new Stake(periodMillis, 3, 5, 1, 2, List.of()));
-        BrokerFacts facts = new BrokerFacts(check, null, null, 0, List.of(MemberReport.decode(sent)), 1);
+                stake);
+        BrokerFacts facts =
+                new BrokerFacts(check, null, new Repeats(0, 0, 0, 0, 0), 0, List.of(MemberReport.decode(sent)), 1);
         return SiteReport.of(0, List.of(facts), List.of(), SiteReport.Failovers.UNREAD);
     }
 }

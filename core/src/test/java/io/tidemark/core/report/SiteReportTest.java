@@ -94,11 +94,12 @@ class SiteReportTest {
         assertThat(report.failovers().rows())
                 .map(BrokerEvent::headline)
                 .containsExactly(
-                        "a failed over from m:1 to s:1; 37 repeats and 9 skips would have been avoided",
-                        "a restarted at m:1; 5 repeats avoided",
-                        "a failed over from s:1 to m:1; up to 412 repeats would have been avoided");
+                        "a failed over from m:1 to s:1; the full mode would have avoided 37 repeated messages and 9 skipped messages",
+                        "a restarted at m:1; Tidemark avoided 5 repeated messages",
+                        "a failed over from s:1 to m:1; the full mode would have avoided up to 412 repeated messages");
         assertThat(report.failovers().note())
-                .isEqualTo("Total in observe mode: up to 449 repeats and 9 skips would have been avoided.");
+                .isEqualTo(
+                        "Total while observing: the full mode would have avoided up to 449 repeated messages and 9 skipped messages.");
         assertThat(report.conclusion()).contains("Switch", "skip messages");
     }
 
@@ -115,8 +116,8 @@ class SiteReportTest {
         assertThat(report.failovers().rows())
                 .map(BrokerEvent::headline)
                 .containsExactly(
-                        "a served consumers at s:1; 0 repeats and 5 skips avoided",
-                        "a failed over from m:1 to s:1; 37 repeats avoided");
+                        "a served consumers at s:1; Tidemark avoided 0 repeated messages and 5 skipped messages",
+                        "a failed over from m:1 to s:1; Tidemark avoided 37 repeated messages");
     }
 
     @Test

@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Runs the commands that Tidemark offers, as printed, in a shell like an operator's. */
-final class OfferedCommands {
+public final class OfferedCommands {
     private static final Pattern COMMAND = Pattern.compile("(?m)(?:^ *|: )((?:tidemark|sh bin/mqadmin) .*)");
 
     private final OperatorTools tools;
     private final String setup;
 
     /** @param release that of {@code mqadmin} */
-    OfferedCommands(Stage stage, Distribution release) throws IOException {
+    public OfferedCommands(Stage stage, Distribution release) throws IOException {
         this.tools = new OperatorTools(stage);
         this.setup = ShellSetup.write(stage, release);
     }
 
     /** Runs all commands in a text, requires each to succeed, and returns them. */
-    List<String> runAll(String printed) throws IOException, InterruptedException {
+    public List<String> runAll(String printed) throws IOException, InterruptedException {
         List<String> commands =
                 COMMAND.matcher(printed).results().map(match -> match.group(1)).toList();
         for (String command : commands) {

@@ -38,10 +38,10 @@ public record OperatorTools(Stage stage) {
     }
 
     /** What a command printed. */
-    record Output(String out, String err) {}
+    public record Output(String out, String err) {}
 
     /** Runs a line as an operator would type it, in the scenario's directory and with {@code tidemark} on the path. */
-    Output shell(String line, int exitCode) throws IOException, InterruptedException {
+    public Output shell(String line, int exitCode) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", line)
                 .directory(stage.directory().toFile());
         builder.environment()

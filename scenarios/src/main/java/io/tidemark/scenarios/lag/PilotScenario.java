@@ -71,7 +71,7 @@ final class PilotScenario implements Scenario {
             observer.kill();
             observer.start();
             Tidemark.awaitValue(
-                    "the restart", () -> run(groups, "brokers report", 0).contains("would have been avoided"), true);
+                    "the restart", () -> run(groups, "brokers report", 0).contains("would have avoided"), true);
             requireTexts(
                     run(groups, "brokers report", 0),
                     "broker-b NOT COVERED",

@@ -21,6 +21,7 @@ import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.survivor.GroupConsumer.Kind;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,15 @@ record LostTail(String name, String description, Promotion promotion, Distributi
     enum Promotion {
         ELECTION,
         RESTART,
-        POWER_CUT
+        POWER_CUT;
+
+        Failover of(Trial trial, Replication.Controller controller, Distribution release) throws IOException {
+            return switch (this) {
+                case ELECTION -> Failover.elected(trial, controller);
+                case RESTART -> Failover.restarted(trial, release);
+                case POWER_CUT -> Failover.shortened(trial, release);
+            };
+        }
     }
 
     enum Variant {
@@ -66,13 +75,7 @@ record LostTail(String name, String description, Promotion promotion, Distributi
         Sides<Map<String, Tally>> groups = stage.sideBySide(side -> {
             side.setForPlugin("tidemarkMode", variant == Variant.OBSERVER ? "observe" : "full");
             Trial trial = new Trial(side);
-            return run(
-                    trial,
-                    switch (promotion) {
-                        case ELECTION -> Failover.elected(trial, controller);
-                        case RESTART -> Failover.restarted(trial, release);
-                        case POWER_CUT -> Failover.shortened(trial, release);
-                    });
+            return run(trial, promotion.of(trial, controller, release));
         });
         groups.stock()
                 .keySet()

@@ -11,6 +11,7 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.SamplesBody;
 import io.tidemark.core.report.BrokerEvent;
 import io.tidemark.core.report.BrokerNote;
+import io.tidemark.core.report.SkipNote;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,13 +44,17 @@ final class HistoryResources {
      *
      * @param title "" if the event is part of another one's row
      * @param row null unless the event is a broker's
+     * @param summary null unless the event lists skipped messages
      */
     record Shown(
             @JsonUnwrapped EventsBody.Event event,
             String title,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            BrokerEvent row) {}
+            BrokerEvent row,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String summary) {}
 
     static List<Shown> shown(List<EventsBody.Event> events, String defaultBroker) {
         Map<Long, BrokerEvent.Source> ofBrokers = new LinkedHashMap<>();
@@ -71,7 +76,11 @@ final class HistoryResources {
                                     : ofBrokers.containsKey(event.revision())
                                             ? ""
                                             : BrokerNote.title(event.kind(), event.reason()),
-                            row);
+                            row,
+                            BrokerEvent.brokerOf(event.subject(), defaultBroker)
+                                    .flatMap(broker -> SkipNote.parse(event.group(), event.reason())
+                                            .map(note -> note.inWords(broker)))
+                                    .orElse(null));
                 })
                 .toList();
     }

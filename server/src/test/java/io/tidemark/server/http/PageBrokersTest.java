@@ -118,7 +118,8 @@ class PageBrokersTest extends PageInBrowser {
                                 "takeover: <b>Another log.</b> (event=restart from=h1:1 to=h1:1 avoided=0 outcome=kept)"),
                         verdict("a", "PROTECTED", ""))));
         show("#view=brokers");
-        browser.awaitText("#takeovers tbody", "failed over from h1:1 to h2:1; 1,609 repeats avoided");
+        browser.awaitText(
+                "#takeovers tbody", "failed over from h1:1 to h2:1; Tidemark avoided 1,609 repeated messages");
         assertThat(browser.text("#takeovers tbody"))
                 .contains("restarted", "<b>Another log.</b>")
                 .doesNotContain("h9:1", "event=");

@@ -69,7 +69,8 @@ class PageHistoryTest extends PageInBrowser {
         show("#view=changes");
 
         browser.awaitText(
-                "#changes tbody tr", "broker-a failed over from h1:1 to h2:1; 24 repeats and 5 skips avoided");
+                "#changes tbody tr",
+                "broker-a failed over from h1:1 to h2:1; Tidemark avoided 24 repeated messages and 5 skipped messages");
         assertThat(keys("#changes")).containsExactly("4", "1");
         assertThat(browser.text("#changes tbody"))
                 .contains("broker-a attached")

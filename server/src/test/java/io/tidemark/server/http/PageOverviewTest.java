@@ -42,7 +42,8 @@ class PageOverviewTest extends PageInBrowser {
         browser.awaitText("#overview .figures", "Brokers protected\n2 of 2");
         browser.awaitText("#overview .figures", "Groups that need attention\n1 of 2");
         browser.awaitText("#overview .figures", "Tidemark nodes responding\n1 of 1");
-        browser.awaitText("#overview-changes", "broker-a failed over from h1:1 to h2:1; 24 repeats avoided");
+        browser.awaitText(
+                "#overview-changes", "broker-a failed over from h1:1 to h2:1; Tidemark avoided 24 repeated messages");
         assertThat(browser.text("#overview .figures"))
                 .contains("340 messages", "On b, if all consumers restart; 7 if they keep running")
                 .doesNotContain("1,200");

@@ -44,6 +44,9 @@ public final class RocketMqCoverage implements Coverage {
     private static final List<String> SYSTEM_GROUPS =
             Arrays.asList("CID_DefaultHeartBeatSyncerTopic", "TOOLS_CONSUMER");
 
+    /** Has each timer message until it is due. RocketMQ 4.9 lacks the class that names it. */
+    private static final String TIMER_TOPIC = "rmq_sys_wheel_timer";
+
     private final BrokerController controller;
     private final Broker broker;
     private final RocketMqLog log;
@@ -137,6 +140,7 @@ public final class RocketMqCoverage implements Coverage {
     @Override
     public List<String> settings() {
         MessageStoreConfig store = controller.getMessageStoreConfig();
+        boolean hasTimers = Symbol.TIMER_STORE.call(controller) != null;
         return Arrays.asList(
                 "brokerRole=" + store.getBrokerRole(),
                 "flushDiskType=" + store.getFlushDiskType(),
@@ -144,7 +148,10 @@ public final class RocketMqCoverage implements Coverage {
                 "enableControllerMode=" + Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig()),
                 "allAckInSyncStateSet=" + Symbol.ALL_REPLICAS_ACKNOWLEDGE.isTrue(store),
                 "inSyncReplicas=" + Objects.toString(Symbol.ACKNOWLEDGING_REPLICAS.call(store), ""),
-                "timerWheelEnable=" + (Symbol.TIMER_STORE.call(controller) != null));
+                "timerWheelEnable=" + hasTimers,
+                "timerMessages=" + (hasTimers && log.queueEnd(TIMER_TOPIC, 0) > 0),
+                "useServerSideResetOffset=" + Symbol.SERVER_SIDE_RESETS.isTrue(controller.getBrokerConfig()),
+                "fileReservedTime=" + store.getFileReservedTime());
     }
 
     private void addLateCommits(List<Uncovered> found) {

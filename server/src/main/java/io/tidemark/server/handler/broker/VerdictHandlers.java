@@ -15,6 +15,7 @@ import io.tidemark.core.protocol.verdict.Rejection;
 import io.tidemark.core.report.BrokerEvent;
 import io.tidemark.core.report.BrokerFacts;
 import io.tidemark.core.report.SiteReport;
+import io.tidemark.core.report.SkipHistory;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
@@ -91,9 +92,13 @@ public final class VerdictHandlers {
         boolean named = access.allows(exchange.caller(), () -> List.of(new Need(Permission.GET, "", "")));
         String report = request.extFields().getOr(FieldName.REPORT, "");
         switch (report) {
-            case "" -> respond(exchange, named, null);
-            case "state" -> respond(exchange, named, SiteReport.Failovers.UNREAD);
-            case "failovers" -> readFailovers(named, failovers -> respond(exchange, named, failovers));
+            case "" -> respond(exchange, named, null, SkipHistory.NONE);
+            case "state" -> respond(exchange, named, SiteReport.Failovers.UNREAD, SkipHistory.NONE);
+            case "failovers" ->
+                readFailovers(
+                        named,
+                        failovers -> new SkipReader(store.history(), brokers)
+                                .read(failovers, skips -> respond(exchange, named, failovers, skips)));
             default -> throw InvalidFieldException.bad(FieldName.REPORT, report, "state or failovers");
         }
     }
@@ -127,7 +132,8 @@ public final class VerdictHandlers {
     }
 
     /** The list can take megabytes, so it runs as a scan. Without {@code failovers}, it has no report. */
-    private void respond(RequestExchange exchange, boolean named, SiteReport.@Nullable Failovers failovers) {
+    private void respond(
+            RequestExchange exchange, boolean named, SiteReport.@Nullable Failovers failovers, SkipHistory skips) {
         scans.submit(exchange, Consistency.LINEARIZABLE, new TableScan() {
             @Override
             public boolean looksAtEveryRow() {
@@ -151,7 +157,9 @@ public final class VerdictHandlers {
                     body.put("rejections", rejections);
                 }
                 if (failovers != null) {
-                    body.put("report", SiteReport.of(store.nowMillis(), facts, members.retired(facts), failovers));
+                    body.put(
+                            "report",
+                            SiteReport.of(store.nowMillis(), facts, members.retired(facts), failovers, skips));
                 }
                 responder.succeed(AnswerHeader.success(responder.revision()).toFields(), JsonBody.encode(body));
             }

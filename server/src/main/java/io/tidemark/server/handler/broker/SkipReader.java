@@ -1,0 +1,105 @@
+package io.tidemark.server.handler.broker;
+
+import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.core.offset.OffsetView;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.report.BrokerEvent;
+import io.tidemark.core.report.SiteReport;
+import io.tidemark.core.report.SkipHistory;
+import io.tidemark.core.report.SkipNote;
+import io.tidemark.raft.ReadListener;
+import io.tidemark.raft.StoreFailure;
+import io.tidemark.raft.history.EventFilter;
+import io.tidemark.raft.history.History;
+import io.tidemark.raft.history.HistoryEvent;
+import io.tidemark.raft.history.HistoryPage;
+import io.tidemark.raft.history.HistoryRange;
+import io.tidemark.server.request.BrokerNames;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the skipped offsets, and the resets since, from the history. The report says how many skips a failed or cut read leaves out. */
+record SkipReader(History history, BrokerNames brokers) {
+    private static final Logger LOG = LoggerFactory.getLogger(SkipReader.class);
+    private static final int PAGES_MAX = 5;
+
+    /** A failover without a note of its own has the time of its count, which follows the offsets. */
+    private static final long EARLIER_MILLIS = Duration.ofHours(1).toMillis();
+
+    /** Reads nothing unless a failover has counted skips. */
+    void read(SiteReport.Failovers failovers, Consumer<SkipHistory> then) {
+        OptionalLong first = failovers.rows().stream()
+                .filter(row -> row.skipped() > 0)
+                .mapToLong(BrokerEvent::timeMillis)
+                .min();
+        if (first.isEmpty()) {
+            then.accept(SkipHistory.NONE);
+            return;
+        }
+        long sinceMillis = Math.max(0, first.getAsLong() - EARLIER_MILLIS);
+        read(
+                ChangeKind.CLAIM,
+                sinceMillis,
+                notes -> read(
+                        ChangeKind.RESET,
+                        sinceMillis,
+                        resets -> then.accept(new SkipHistory(notes(notes), resets(resets)))));
+    }
+
+    private void read(ChangeKind kind, long sinceMillis, Consumer<List<HistoryEvent>> then) {
+        HistoryRange range = new HistoryRange(History.ALL_GROUPS, "", sinceMillis, Long.MAX_VALUE)
+                .with(new EventFilter("", kind, false, EventFilter.Scope.ALL));
+        List<HistoryEvent> events = new ArrayList<>();
+        history.events(range, "", History.PAGE_POSITIONS_MAX, new ReadListener<>() {
+            private int pages;
+
+            @Override
+            public void completed(long revision, HistoryPage<HistoryEvent> page) {
+                events.addAll(page.items());
+                if (page.next().isEmpty() || ++pages == PAGES_MAX) {
+                    then.accept(events);
+                } else {
+                    history.events(range, page.next(), History.PAGE_POSITIONS_MAX, this);
+                }
+            }
+
+            @Override
+            public void failed(StoreFailure failure) {
+                LOG.debug("cannot read the events of kind={} for the report: {}", kind, failure.remark());
+                then.accept(events);
+            }
+        });
+    }
+
+    private List<SkipHistory.Noted> notes(List<HistoryEvent> events) {
+        List<SkipHistory.Noted> notes = new ArrayList<>();
+        for (HistoryEvent event : events) {
+            BrokerEvent.brokerOf(event.subject(), brokers.told(""))
+                    .flatMap(broker -> SkipNote.parse(
+                                    event.group(), event.author().reason())
+                            .map(note -> new SkipHistory.Noted(event.revision(), event.timeMillis(), broker, note)))
+                    .ifPresent(notes::add);
+        }
+        return notes;
+    }
+
+    private List<SkipHistory.Reset> resets(List<HistoryEvent> events) {
+        return events.stream()
+                .flatMap(event -> event.changes().stream()
+                        .filter(change -> change.after() != OffsetView.NONE)
+                        .map(change -> new SkipHistory.Reset(event.revision(), queue(change.key()), change.after())))
+                .toList();
+    }
+
+    private SkipHistory.Queue queue(PositionKey key) {
+        String row = key.row();
+        return new SkipHistory.Queue(
+                brokers.told(RowKey.broker(row)), RowKey.group(row), RowKey.topic(row), key.queueId());
+    }
+}
