@@ -76,7 +76,7 @@ public record Playground(Duration lifetime, PrintWriter out) implements Scenario
 
                 The playground is running. Open http://%1$s/
 
-                The overview shows whether the broker is protected, and what is at stake. Within a minute, %2$s is
+                The overview shows whether the broker is protected, and what a failover would repeat. Within a minute, %2$s is
                 healthy, %3$s is slow, %4$s is stuck on a message, %5$s is stopped, and %6$s sends
                 everything to its dead-letter queue.
 
@@ -97,7 +97,7 @@ public record Playground(Duration lifetime, PrintWriter out) implements Scenario
                 5. Check that a failover would be protected, and kill the master. The playground restarts it after %12$d s.
                    $ tidemark brokers check --wait 1m
                    $ kill -9 $(cat master.pid)
-                6. Once this terminal names the new master, see the failover. The consumers kept running, so they had little to repeat.
+                6. Once this terminal names the new master, see the failover. Without Tidemark, it would have repeated delayed messages.
                    $ tidemark brokers report
                    $ tidemark brokers check --wait 2m
                 7. Kill Tidemark's leader, %10$s. Messages keep flowing, and another node leads.

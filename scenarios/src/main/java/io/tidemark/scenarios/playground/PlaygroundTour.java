@@ -162,6 +162,7 @@ public final class PlaygroundTour implements Scenario {
             stage.report().check("6: the history has the promotion, and the protection returns", () -> {
                 String output = runStep(6);
                 find("(failed over from)", output);
+                find("(avoided\\s+[1-9][0-9,]*\\s+repeated)", output);
                 requireContains(guide(), "Restarting " + SupervisedPair.NAME);
                 awaitStatus(Shop.HEALTHY, "OK");
                 show("#view=brokers");

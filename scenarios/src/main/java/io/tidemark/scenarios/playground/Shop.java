@@ -17,9 +17,10 @@ import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageExt;
 
-/** The playground's application: two topics, and groups of stock consumers that each show one condition. */
+/** The playground's application: three topics, and groups of stock consumers that each show one condition. */
 final class Shop {
 
     static final String ORDERS = "orders";
@@ -34,6 +35,10 @@ final class Shop {
 
     private static final long POISONED_OFFSET = 10;
     private static final String SIGNUPS = "signups";
+
+    /** Has delayed messages, which a stock slave delivers again after a failover, even to consumers that keep running. */
+    private static final String REMINDERS = "reminders";
+
     private static final int QUEUES = 4;
     private static final int ORDERS_PER_SECOND = 20;
 
@@ -53,8 +58,10 @@ final class Shop {
     void open() throws IOException, MQClientException {
         createTopic(ORDERS, QUEUES, List.of(HEALTHY, SLOW, STUCK, STOPPED));
         createTopic(SIGNUPS, 1, List.of(FAILING));
+        createTopic(REMINDERS, 1, List.of(HEALTHY));
 
         DefaultMQPushConsumer healthy = consumer(HEALTHY, ORDERS);
+        healthy.subscribe(REMINDERS, "*");
         healthy.registerMessageListener(
                 (MessageListenerConcurrently) (messages, context) -> ConsumeConcurrentlyStatus.CONSUME_SUCCESS);
 
@@ -89,6 +96,12 @@ final class Shop {
         broker.admin().send(SIGNUPS, 0, Map.of(), "signup".getBytes(US_ASCII));
         for (int i = 0; i < ORDERS_PER_SECOND; i++) {
             broker.admin().send(ORDERS, (int) (ordersSent++ % QUEUES), Map.of(), "order".getBytes(US_ASCII));
+            broker.admin()
+                    .send(
+                            REMINDERS,
+                            0,
+                            Map.of(MessageConst.PROPERTY_DELAY_TIME_LEVEL, "1"),
+                            "reminder".getBytes(US_ASCII));
             Thread.sleep(1_000 / ORDERS_PER_SECOND);
         }
     }
