@@ -31,7 +31,7 @@ class PageReportTest extends PageInBrowser {
 
         show("#view=report");
 
-        browser.awaitText("#report-conclusion", "Switch to the full mode");
+        browser.awaitText("#report-conclusion", "Do not switch yet: the figures show little gain");
         browser.awaitText("#report-failovers", "No failover or restart is recorded.");
         assertThat(browser.text("#report-brokers [data-key=a]"))
                 .contains(
