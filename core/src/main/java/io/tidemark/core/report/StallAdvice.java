@@ -49,7 +49,7 @@ record StallAdvice(String group, String broker, Position queue, long waiting) {
                             + " threads name it: a listener that takes batches may hang in a later message."));
             steps.add(skip("A skip drops the message, and repeats "
                     + (repeats == 0
-                            ? "no other."
+                            ? "no other message."
                             : "the " + Words.count(repeats, "message") + " after it, up to offset "
                                     + (waiting + repeats) + ", which the consumer may have processed.")));
         }
@@ -79,7 +79,7 @@ record StallAdvice(String group, String broker, Position queue, long waiting) {
         String next = Long.toString(waiting + 1);
         if (observer == null) {
             return step(
-                    effect + " To plan it:",
+                    effect + " This command only shows the plan:",
                     "tidemark",
                     "offsets",
                     "reset",
