@@ -107,8 +107,8 @@ class SelfTestTest {
     @Test
     void aSilentPortIsToldFromOneThatOnlyAcceptsAndTheOtherNodesAreStillTested() throws IOException {
         List<Socket> backlog = new ArrayList<>();
-        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName(HOST));
-                ServerSocket accepting = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ServerSocket accepting = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             fill(silent, backlog);
 
             EndedProgram test = test("tidemarkServers=%1$s:%2$d,%1$s:%3$d,%4$s"

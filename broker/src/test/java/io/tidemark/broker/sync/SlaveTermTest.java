@@ -2,7 +2,9 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.port.Role;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +36,22 @@ class SlaveTermTest extends TermFixture {
         lookUp();
         assertThat(slave.query()).isEqualTo(900);
         assertThat(slave.broker.offset(ROW, 0)).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, 600, lagging", "300, 300, other-log", "300, 1200, other-log", "1200, 1500, other-log"})
+    void aLogWithoutACheckpointIsAnotherOneUnlessItGrowsTowardsTheFirst(long firstEnd, long end, String kind) {
+        FakeBroker broker = slaveOf(master.broker);
+        broker.end = firstEnd;
+        broker.divergesAfter = 800;
+        Running returned = start(broker);
+        broker.end = end;
+        returned.run(2);
+
+        Rehearsal rehearsal = new Rehearsal(broker, List.of());
+        returned.term.rehearse(rehearsal);
+
+        assertThat(rehearsal.forecast(Role.SLAVE, 0).kind).isEqualTo(kind);
     }
 
     @Test

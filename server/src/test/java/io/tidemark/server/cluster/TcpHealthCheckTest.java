@@ -41,7 +41,7 @@ class TcpHealthCheckTest {
         for (ServerAddress port :
                 List.of(node.address(), node.httpAddress(), ServerAddress.parse(node.raftAddress()))) {
             for (int i = 0; i < 12; i++) {
-                check(port, i % 2 == 0, i % 3 * 20);
+                check(port, i % 2 == 0, i % 3 * 20L);
             }
         }
         // The node writes its rate-limited warnings once a second.

@@ -19,6 +19,7 @@ import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.verdict.MemberReports;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -93,8 +94,9 @@ class ReplicaAccessTest {
     void aSilentSlaveHasTheCauseOfItsFailedHandshakes() {
         awaitCause(
                 () -> {
-                    try (Socket socket =
-                            new Socket("127.0.0.1", served.listener.address().getPort())) {
+                    try (Socket socket = new Socket(
+                            InetAddress.getLoopbackAddress(),
+                            served.listener.address().getPort())) {
                         socket.getOutputStream().write("\026".getBytes(StandardCharsets.US_ASCII));
                         assertThat(socket.getInputStream().read()).isNegative();
                     }
