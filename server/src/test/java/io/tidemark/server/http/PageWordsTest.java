@@ -119,6 +119,16 @@ class PageWordsTest extends PageInBrowser {
         assertThat(browser.text("#fixes tbody")).contains("Start it, or run:");
     }
 
+    @Test
+    void brokerThatIsNotProtectedPromisesNothingByItsFiguresOrItsMaster() throws Exception {
+        ObjectNode broker = withStake(verdict("a", "UNKNOWN", "Gone."), 185);
+        ((ObjectNode) broker.get("members").get(0)).put("role", "master").put("verdict", "PROTECTED");
+        page.respond(Map.of("/api/v1/report", verdicts(broker)));
+        show("#view=brokers");
+        browser.awaitText("#protection tbody", "not assured now");
+        assertThat(browser.text("#replicas tbody")).contains("only in its own restart");
+    }
+
     private static void assertPilotIsIndependent() throws Exception {
         assertThat(browser.text("#verdict")).containsIgnoringCase("consumers do not depend on");
         assertThat(browser.text("#verdict") + browser.text("#cluster-standing"))

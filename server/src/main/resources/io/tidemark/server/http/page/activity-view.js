@@ -48,7 +48,7 @@ export class ActivityView {
         const recent = [...this.#looks.values()].filter((looks) => activity.timeMillis - looks.at(-1).timeMillis < FORGOTTEN_MILLIS);
         const p99 = commitSeconds(0.99, sumOf(recent.map((looks) => looks[0])), sumOf(recent.map((looks) => looks.at(-1))));
         const nodes = `node${recent.length === 1 ? "" : "s"} ${recent.map(([{node}]) => node).sort().join(", ")}`;
-        this.#rate.add(rate, "from all brokers and clients");
+        this.#rate.add(rate, "on all nodes together");
         this.#p99.add(p99, p99 === null ? `no recent commits through ${nodes}` : `for commits through ${nodes}`);
     }
 

@@ -57,6 +57,9 @@ function showBroker(broker) {
         member.pluginVersion || "–",
         member.rocketMqVersion || "–",
         member.behindMillis < 0 ? "–" : latency(member.behindMillis / 1_000),
-        stateCell(member),
+        // A master's state is that of its restart. Only its slaves decide about a failover.
+        member.role === "master" && member.state === "PROTECTED" && broker.state !== "PROTECTED"
+            ? {...stateCell(member), sign: "still", note: "only in its own restart"}
+            : stateCell(member),
     ]));
 }

@@ -9,7 +9,7 @@ const ROLES = {LEADER: "Leader", FOLLOWER: "Follower", LEARNER: "Learner", CANDI
 /** @param cluster the response of /api/v1/cluster */
 export function showNodes(cluster) {
     setText(document.getElementById("cluster-standing"), standing(cluster));
-    fillTable(document.getElementById("members"), cluster.members.map(memberRow));
+    fillTable(document.getElementById("members"), cluster.members.map((member) => memberRow(member, cluster)));
     showCertificates(cluster);
 }
 
@@ -19,18 +19,19 @@ function showCertificates({node, certificatesEndMillis = 0}) {
     setText(line, `The certificates of ${node} are valid until ${new Date(certificatesEndMillis).toISOString().slice(0, 10)}.`);
 }
 
-function memberRow(member) {
+function memberRow(member, {node, ready}) {
     const address = member.clientAddress || "–"; // unknown until the member has responded once
     const role = ROLES[member.role] ?? "";
     if (!member.reachable) {
         return [member.name, {text: "No response", note: role === "" ? "" : `was ${role.toLowerCase()}`, sign: "failure"}, "–", "–", address, "–"];
     }
+    const warnings = [...(member.name === node && !ready ? ["cannot save offsets"] : []), ...member.trouble];
     return [
         member.name,
         {text: role, sign: member.role === "LEADER" ? "leader" : "member"},
         number(member.term),
         number(member.behind),
         address,
-        member.trouble.length === 0 ? "None" : {text: member.trouble.join("; "), sign: "warning"},
+        warnings.length === 0 ? "None" : {text: warnings.join("; "), sign: "warning"},
     ];
 }

@@ -98,8 +98,10 @@ export function undoOf({kind, revision}) {
 function describe(changes) {
     if (changes.length === 1) {
         const [{topic, queueId, before, after}] = changes;
-        const offset = (value) => value < 0 ? "none" : number(value);
-        return `${topic} queue ${queueId}: offset ${offset(before)} → ${offset(after)}`;
+        const change = before < 0 || after < 0
+            ? `${number(Math.max(before, after, 0))} ${directionOf(changes[0])}`
+            : `${number(before)} → ${number(after)}`;
+        return `${topic} queue ${queueId}: offset ${change}`;
     }
     return Object.entries(Object.groupBy(changes, directionOf)).map(([direction, some]) => {
         const distance = some.reduce((sum, {before, after}) => sum + Math.abs(after - before), 0);

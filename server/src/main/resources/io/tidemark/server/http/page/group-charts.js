@@ -127,7 +127,8 @@ export class GroupCharts {
         const rates = messageRates(sums, summary.unknownPositions > 0 ? [] : lags, this.#jumps, 0.9 * this.#range.stepMillis);
         // The figures above have the present rates if a broker reports them. The chart then gives a value only under the pointer.
         const measured = summary.unknownPositions > 0 ? "" : "\u00a0";
-        this.#traffic.show({...axis, points: rates, reading: (rates.at(-1)?.[1] ?? null) === null ? "measuring …" : measured});
+        const isDrawn = (rates.at(-1)?.[1] ?? null) !== null;
+        this.#traffic.show({...axis, points: rates, reading: isDrawn ? measured : "–", note: isDrawn ? "" : "the chart needs more samples"});
         setText(document.getElementById("chart-limits"), [
             this.#marks.some((mark) => mark.timeMillis >= axis.from) ? "The numbered lines are the events below." : "",
             this.#range.millis > HOUR ? "Lag and produced messages are known for one hour." : "",

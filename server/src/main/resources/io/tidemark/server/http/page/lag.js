@@ -4,7 +4,7 @@ import {ago, agoText, number} from "./words.js";
 
 /** Worst first. Each status has its own symbol and word. */
 const STATUSES = new Map([
-    ["STALLED", {text: "Stalled", sign: "failure", meaning: "Messages wait in at least one queue, whose offset does not move. Consumers are running, or are hidden by a RocketMQ proxy."}],
+    ["STALLED", {text: "Stalled", sign: "failure", meaning: "Messages wait in at least one queue, whose offset does not move."}],
     ["STOPPED", {text: "Stopped", sign: "stopped", meaning: "Messages wait, and no consumer is running."}],
     ["LAGGING", {text: "Lagging", sign: "warning", meaning: "Consumers work, but more slowly than messages arrive, so the lag grows."}],
     ["REWOUND", {text: "Rewound", sign: "back", meaning: "An offset recently moved backward, so messages are read again."}],

@@ -42,7 +42,6 @@ export function standing(cluster) {
     return [
         cluster.leader === "" ? "There is no leader." : `${cluster.leader} is the leader.`,
         all > 1 ? `Saving an offset takes ${majority(cluster)} of the ${all} voting nodes.` : "",
-        cluster.ready ? "" : `${cluster.node} is not ready (${cluster.why}).`,
     ].join(" ").trim();
 }
 
@@ -74,7 +73,7 @@ function whyNotReady(cluster) {
 function findingsOf(member, hasMajority) {
     if (!member.reachable) {
         const what = `Node ${member.name} is not responding`;
-        const advice = "Restart it; its log shows why it stopped.";
+        const advice = `Restart it${member.clientAddress ? ` at ${member.clientAddress}` : ""}; its log shows why it stopped.`;
         return [hasMajority
             ? {what, advice: `${advice} Only if its disk is lost:`, command: shell`tidemark member replace ${member.name}`}
             : {what, advice}];

@@ -53,7 +53,7 @@ export class OverviewView {
             {lags: group.series.lags},
         ]), groups.why ?? "No group has committed an offset yet.");
         fillPanel("overview-brokers", report.brokers.slice(0, PANEL_ROWS).map((broker) =>
-            [brokerCell(broker), stateCell(broker), repeatsCell(broker.restarted).text]), report.conclusion);
+            [brokerCell(broker), stateCell(broker), repeatsCell(broker.restarted, broker).text]), report.conclusion);
         fillPanel("overview-nodes", cluster.members.map((member) => [member.name, nodeState(member)]), "The nodes are not known.");
     }
 

@@ -24,11 +24,13 @@ export function brokerCell({broker}) {
     return {text: broker, href: hrefOf({view: "brokers", broker})};
 }
 
-/** Returns the cell with the mean repeats of a failover. */
-export function repeatsCell(repeats) {
-    return repeats === null
-        ? {text: "–"}
-        : {text: `${count(repeats.meanWithout, "message")} without Tidemark, ${number(repeats.meanWith)} with it`, note: peakOf(repeats)};
+/** Returns the cell with the mean repeats of a failover. They are from the past, so a broker in trouble may not keep them. */
+export function repeatsCell(repeats, {state}) {
+    if (repeats === null) {
+        return {text: "–"};
+    }
+    const caveat = state === "UNPROTECTED" || state === "UNKNOWN" ? " (not assured now)" : "";
+    return {text: `${count(repeats.meanWithout, "message")} without Tidemark, ${number(repeats.meanWith)} with it${caveat}`, note: peakOf(repeats)};
 }
 
 function peakOf({peakWithout, peakMillis}) {
@@ -58,8 +60,8 @@ export const BROKERS = {
     cells: (broker) => [
         brokerCell(broker),
         stateCell(broker),
-        repeatsCell(broker.running),
-        repeatsCell(broker.restarted),
+        repeatsCell(broker.running, broker),
+        repeatsCell(broker.restarted, broker),
         broker.restarted === null ? "" : `last ${period(broker.periodMillis)}`,
     ],
     name: ({broker}) => broker,

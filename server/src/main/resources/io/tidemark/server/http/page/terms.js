@@ -13,7 +13,7 @@ const STATE = "reference/cli.md#brokers-check";
 
 /** In the order of the legend. */
 export const TERMS = [
-    term("Stalled", /\bstalled\b/i, "Consumers are running, but a queue's messages wait and its offset does not move.", STATUS),
+    term("Stalled", /\bstalled\b/i, "A queue's messages wait and its offset does not move, although the group is not known to be stopped.", STATUS),
     term("Stopped", /\bStopped\b|\bstopped groups?\b/, "Messages wait, and no consumer of the group is running.", STATUS),
     term("Lagging", /\bLagging\b|\blagging groups?\b/, "Consumers work, but more slowly than messages arrive.", STATUS),
     term("Rewound", /\brewound\b/i, "An offset has moved backward, so the group reads messages again.", STATUS),
