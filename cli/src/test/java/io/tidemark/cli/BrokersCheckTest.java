@@ -55,7 +55,7 @@ class BrokersCheckTest {
                         "a.b",
                         "5.3.3",
                         "about 1,600 messages without Tidemark, and 4 with it.",
-                        "also repeat their last pull, and usually up to 0.3 s before it.")
+                        "also repeat their last pull, and usually the messages of up to 0.3 s before that.")
                 .doesNotContain("exception", "covered")
                 .containsOnlyOnce("Cause.");
         assertThat(text.out()).contains("If all consumers restart");

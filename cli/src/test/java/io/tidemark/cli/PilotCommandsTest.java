@@ -93,7 +93,7 @@ class PilotCommandsTest {
                         "-b: NOT COVERED",
                         "broker-a: OBSERVING",
                         "In the last 2h, a restart would have repeated, on average: If all consumers restart: 400 messages without Tidemark (peak 815)",
-                        "also repeat their last pull, and usually up to 0.3 s before it.",
+                        "also repeat their last pull, and usually the messages of up to 0.3 s before that.",
                         "To fix: Only one node is listed.",
                         "PLUG-IN ROCKETMQ BEHIND");
     }

@@ -29,7 +29,7 @@ public record BrokerSummary(
         List<Replica> members) {
     /** The figures compare stored offsets, so they lack the commits that are still on their way. */
     private static final String LEFT_OUT =
-            "Even with Tidemark, restarted consumers also repeat their last pull, and usually up to 0.3 s before it.";
+            "Even with Tidemark, restarted consumers also repeat their last pull, and usually the messages of up to 0.3 s before that.";
 
     /**
      * A master or slave.

@@ -18,7 +18,7 @@ record Conclusion(
         List<Loss> losses,
         SiteReport.Failovers failovers) {
 
-    private static final String SWITCH = "Switch to the full mode, on three nodes: ";
+    private static final String SWITCH = "Switch to the full mode, with three Tidemark nodes: ";
     private static final Duration PILOT_MIN = Duration.ofHours(1);
 
     /** A site gains little if the mean is below this, and the peak below ten times as much. */
@@ -79,7 +79,10 @@ record Conclusion(
                 brokers.stream().mapToLong(BrokerSummary::periodMillis).max().orElse(0);
         String period = "only " + Words.duration(periodMillis);
         if (failovers.rows().stream().anyMatch(this::canSkipAgain)) {
-            return SWITCH + "without it, consumers of this site skip messages in a failover.";
+            return SWITCH + "without it, consumers of this site skip messages in a failover."
+                    + (losses.stream().anyMatch(loss -> loss.kind().equals(Loss.SKIPS) && loss.hasRemedy())
+                            ? " A setting of RocketMQ may be enough instead."
+                            : "");
         } else if (most.isEmpty() || periodMillis < PILOT_MIN.toMillis()) {
             return "It is too early to conclude: the figures cover " + period + ", and need at least an hour."
                     + (prevented == 0 ? "" : " Whatever they show, the full mode " + ways);
@@ -120,7 +123,8 @@ record Conclusion(
         }
         List<String> remedies = removable.stream().map(Loss::remedy).distinct().toList();
         long ways = removable.stream().map(Loss::kind).distinct().count();
-        return " Without Tidemark, RocketMQ can remove " + Words.count(ways, "way") + " to lose messages, at a cost. "
+        return " With or without Tidemark, RocketMQ itself can remove " + Words.count(ways, "way")
+                + " to lose messages, at a cost. "
                 + (remedies.size() == 1 ? remedies.get(0) : "Each loss names its remedy.");
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 public record Term(String term, String meaning) {
     static final String NOT_COUNTED =
             "Even with Tidemark, restarted consumers also repeat their last pull (up to 10 s for a"
-                    + " lite pull consumer), and usually up to 0.3 s before it.";
+                    + " lite pull consumer), and usually the messages of up to 0.3 s before that.";
 
     static final List<Term> LEGEND = List.of(
             new Term(

@@ -88,7 +88,7 @@ class LossTest {
     @Test
     void aLossOutweighsFewRepeatsUnlessTheFullModeLeavesIt() {
         assertThat(dledger().conclusion())
-                .startsWith("Switch to the full mode, on three nodes: it prevents 1 way to lose");
+                .startsWith("Switch to the full mode, with three Tidemark nodes: it prevents 1 way to lose");
 
         exceptions = List.of(new Uncovered("rocksdb-queues", "", "", List.of(), List.of(), 0, -1));
         assertThat(dledger().losses().get(0).text())

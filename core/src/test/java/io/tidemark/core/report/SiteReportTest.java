@@ -59,7 +59,7 @@ class SiteReportTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "UNPROTECTED | 1 | 301 | Switch to the full mode, on three nodes: a failure of a's master would repeat about 300 fewer messages if all consumers restart, and 0 fewer if they keep running, going by only 1h",
+                "UNPROTECTED | 1 | 301 | Switch to the full mode, with three Tidemark nodes: a failure of a's master would repeat about 300 fewer messages if all consumers restart, and 0 fewer if they keep running, going by only 1h",
                 "UNPROTECTED | 1 | 3 | Do not switch yet: the figures show little gain, but cover only 1h",
                 "UNPROTECTED | 0 | 301 | It is too early to conclude",
                 "UNPROTECTED | 48 | 3 | This site gains little",

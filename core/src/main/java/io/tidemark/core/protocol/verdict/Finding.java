@@ -128,7 +128,7 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
         return unknown(
                 cleanly ? "stopped" : "vanished",
                 "Replica " + member + (cleanly ? " has been stopped." : " has vanished."),
-                "Start it again. If it runs, check whether it is paused or cut off. If it is gone for good, run "
+                "Start it again. If it runs, check whether it is paused or cut off. To stop expecting a replica that is gone for good, run "
                         + retire(broker));
     }
 
