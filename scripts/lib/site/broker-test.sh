@@ -6,8 +6,9 @@ readonly java_locale=$LC_ALL
 
 # Prints the running broker's Java, or any other. The jar needs only Java 8.
 broker_java() {
-    local java
-    for java in "$([[ -z $process ]] || readlink "$process/exe")" "${JAVA_HOME:+$JAVA_HOME/bin/java}" "$(command -v java)" /usr/lib/jvm/*/bin/java; do
+    local java running=''
+    [[ -z $process ]] || running=$(readlink "$process/exe") || running=''
+    for java in "$running" "${JAVA_HOME:+$JAVA_HOME/bin/java}" "$(command -v java)" /usr/lib/jvm/*/bin/java; do
         if [[ -f $java && -x $java ]]; then echo "$java" && return; fi
     done
     return 1
