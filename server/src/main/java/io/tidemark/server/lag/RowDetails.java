@@ -96,15 +96,20 @@ public final class RowDetails {
         return filters;
     }
 
+    @Nullable
+    QueueTurns turns() {
+        return details == null ? null : details.turns();
+    }
+
     /** Returns whether a queue's consumer has begun the message that has waited for long, or null if the broker does not say. */
     QueueTurns.@Nullable Turn turn(int queueId) {
-        QueueTurns turns = details == null ? null : details.turns();
+        QueueTurns turns = turns();
         return turns == null ? null : RowLag.find(ofRow(turns.rows(), key), queueId, QueueTurns.Turn::queueId);
     }
 
     /** Whether the broker is known to have {@code useServerSideResetOffset}. It says so only while a message waits for long. */
     public boolean resetsOnServer() {
-        QueueTurns turns = details == null ? null : details.turns();
+        QueueTurns turns = turns();
         return turns != null && turns.resetsOnServer();
     }
 

@@ -371,23 +371,28 @@ public final class RowLag {
         return backlog != null && waitsForItsTurn(backlog);
     }
 
-    /** Whether a queue's consumer is still busy with messages that it may have got before this queue's first one. */
     private boolean waitsForItsTurn(Backlog backlog) {
-        QueueTurns.Turn turn = details.turn(backlog.queueId());
-        LagCause cause = details.cause(backlog.queueId());
+        return waitsForItsTurn(details, backlog.queueId(), activeMillis);
+    }
+
+    /** Whether a queue's consumer is still busy with messages that it may have got before this queue's first one. */
+    private boolean waitsForItsTurn(RowDetails reported, int queueId, long runningMillis) {
+        QueueTurns.Turn turn = reported.turn(queueId);
+        LagCause cause = reported.cause(queueId);
         if (turn == null
                 || turn.begun()
                 || (cause != null && cause != LagCause.NEVER_READ && cause != LagCause.RESET_WAITING)) {
             return false;
         }
-        long queuedMillis = queuedMillis(backlog.queueId());
+        long queuedMillis = queuedMillis(reported, queueId);
         return queuedMillis != UNKNOWN
-                && Math.min(turn.queuedMillis(), activeMillis) - queuedMillis < WAITING_MILLIS_MAX;
+                && Math.min(turn.queuedMillis(), runningMillis) - queuedMillis < WAITING_MILLIS_MAX;
     }
 
-    private long queuedMillis(int queueId) {
-        QueueDetails.Client client = details.client(queueId);
-        return client == null ? UNKNOWN : workers.queuedMillis(RowKey.group(key), client.id());
+    /** The workers leave out a report that is no longer fresh, but it still explains its own queues. */
+    private long queuedMillis(RowDetails reported, int queueId) {
+        QueueDetails.Client client = reported.client(queueId);
+        return client == null ? UNKNOWN : workers.queuedMillis(RowKey.group(key), client.id(), reported.turns());
     }
 
     private static long pulledOfLag(PositionLag position, QueueDetails.Read read) {
@@ -452,7 +457,10 @@ public final class RowLag {
     private @Nullable GroupStatus stuckBeforeRestart(int i) {
         LaggingRow row = beforeRestart;
         Backlog backlog = row == null ? null : find(row.backlogs(), offsets.queueId(i), Backlog::queueId);
-        return row == null || backlog == null || backlog.offset() != offsets.offset(i)
+        if (row == null || backlog == null || backlog.offset() != offsets.offset(i)) {
+            return null;
+        }
+        return waitsForItsTurn(RowDetails.of(key, broker.beforeRestart()), backlog.queueId(), row.activeMillis())
                 ? null
                 : stuck(i, backlog, row.activeMillis());
     }
@@ -469,7 +477,7 @@ public final class RowLag {
                 ? measuredTrend(queueBefore, before)
                 : measuredTrend(queue, backlog);
         // The lag of each queue grows between its turns, also while the consumer catches up.
-        return trend == GroupStatus.LAGGING && isShrinking && queuedMillis(queue.queueId()) != UNKNOWN
+        return trend == GroupStatus.LAGGING && isShrinking && queuedMillis(details, queue.queueId()) != UNKNOWN
                 ? GroupStatus.OK
                 : trend;
     }

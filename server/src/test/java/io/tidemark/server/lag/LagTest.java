@@ -15,6 +15,7 @@ import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
+import io.tidemark.core.protocol.lag.QueueTurns;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.StoreFailure;
@@ -315,6 +316,41 @@ class LagTest {
             report(TOPIC, NONE, waiting(40, millis));
             assertThat(sampled(lag).status()).isEqualTo(millis < 60_000 ? GroupStatus.STALLED : GroupStatus.STOPPED);
         }
+    }
+
+    /** Reports a message that has waited for 50 s, while its consumer finishes earlier ones. */
+    private void waitForTurn() {
+        String row = TOPIC + '@' + GROUP;
+        commit(TOPIC, GROUP, 0, 40);
+        QueueDetails details = new QueueDetails(
+                false,
+                Map.of(),
+                Map.of(),
+                Map.of(row, List.of(new QueueDetails.Position(0, 0, new QueueDetails.Client("app", "address")))),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                new QueueTurns(
+                        Map.of(row, List.of(new QueueTurns.Turn(0, false, 50_000))),
+                        Map.of(GROUP, List.of(new QueueTurns.Worker("app", 60_000))),
+                        true));
+        report(details, 90_000, waiting(40, 50_000));
+        assertThat(sampled(lag).status()).isEqualTo(GroupStatus.OK);
+    }
+
+    @Test
+    void aQueueThatWaitsForItsTurnIsNotStalledWhileItsBrokerIsDown() {
+        waitForTurn();
+        elapsedMillis.addAndGet(60_000);
+        assertThat(sampled(lag).status()).isEqualTo(GroupStatus.OK);
+    }
+
+    @Test
+    void aQueueThatWaitsForItsTurnIsNotStalledAfterAFailover() {
+        waitForTurn();
+        claimAgain();
+        report(TOPIC, 0, waiting(40, 0));
+        assertThat(sampled(lag).status()).isEqualTo(GroupStatus.OK);
     }
 
     @Test
