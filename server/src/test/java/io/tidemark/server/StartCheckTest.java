@@ -95,6 +95,20 @@ class StartCheckTest {
         assertThat(check.code()).isEqualTo(2);
     }
 
+    @Test
+    void aNewLogPathFailsUntilTheLogIsMoved() throws Exception {
+        Path log = Files.createDirectories(directory.resolve("data/log"));
+        Files.writeString(log.resolve("CURRENT"), "");
+        settings.put("logPath", Files.createDirectory(directory.resolve("fast")));
+
+        EndedProgram check = check();
+        assertThat(check.said()).contains("move " + log);
+        assertThat(check.code()).isEqualTo(2);
+
+        Files.move(log, directory.resolve("fast/log"));
+        assertThat(check()).isEqualTo(new EndedProgram(0, ""));
+    }
+
     private Path write() throws IOException {
         return Files.write(
                 directory.resolve("n1.conf"),

@@ -25,6 +25,11 @@ public final class StoreCheck {
         requireWritable("logPath", settings.logPath());
         DataDirectory directory = new DataDirectory(settings.rootDir(), settings.logPath());
         directory.requireOwnLog();
+        Path inside = new DataDirectory(settings.rootDir(), settings.rootDir()).log();
+        if (Files.exists(inside) && !Files.exists(directory.log())) {
+            throw new IOException("logPath=" + settings.logPath() + " has no log, so the node would count as wiped."
+                    + " Stop the node, and move " + inside + " there");
+        }
         // A start replaces the identity with that of a successor.
         Optional<StoredIdentity> known =
                 directory.hasSuccessor() ? Optional.empty() : new IdentityFile(directory).read();
