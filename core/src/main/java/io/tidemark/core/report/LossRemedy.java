@@ -5,10 +5,14 @@ import java.util.List;
 
 /** What removes a {@link Loss} without Tidemark, and what that costs. */
 record LossRemedy(String text, String cost) {
+    static final String UNCONFIRMED_READS =
+            "A smaller risk remains: consumers can read messages that no slave has confirmed, and then skip as many.";
+
     static final LossRemedy ALL_ACKNOWLEDGE = new LossRemedy(
             "Set allAckInSyncStateSet=true on each replica.",
             "Each send waits for the slaves. When a slave fails, sends can time out until it leaves the"
-                    + " SyncStateSet, which takes 15 to 20 s by default.");
+                    + " SyncStateSet, which takes 15 to 20 s by default. The controller must keep"
+                    + " enableElectUncleanMaster=false.");
 
     static final LossRemedy UPGRADE =
             new LossRemedy("Upgrade to RocketMQ 5.5.1 or later.", "Each replica must be restarted once.");
@@ -38,9 +42,6 @@ record LossRemedy(String text, String cost) {
 
     /** Without a controller, a master serves a message to consumers before a slave has it. */
     LossRemedy withUnconfirmedReads() {
-        return new LossRemedy(
-                text,
-                cost + " A smaller risk remains: consumers can read messages that no slave has confirmed, and then"
-                        + " skip as many.");
+        return new LossRemedy(text, cost + " " + UNCONFIRMED_READS);
     }
 }

@@ -51,7 +51,18 @@ final class LossRules {
                             "A slave copies no offsets, so a group that starts on it can skip its whole backlog",
                             LossRemedy.UPGRADE));
         }
-        return found.isEmpty() ? only("none", "Its settings and release have none of the known risks.") : found;
+        return found.isEmpty() ? only("none", allClear()) : found;
+    }
+
+    /** Names the risk that no setting of a broker removes. */
+    private String allClear() {
+        if (hasDledger || !hasSlaves) {
+            return "Its settings and release have none of the known risks.";
+        }
+        return hasController
+                ? "Its settings and release have none of the known risks, unless its controller has"
+                        + " enableElectUncleanMaster=true, which Tidemark cannot see."
+                : "Its master waits for a slave. " + LossRemedy.UNCONFIRMED_READS;
     }
 
     /** Adds the effects of a next master whose log lacks the tail. */

@@ -48,6 +48,17 @@ class LossTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        enableControllerMode=true allAckInSyncStateSet=true | enableElectUncleanMaster
+        brokerRole=SYNC_MASTER inSyncReplicas=2             | no slave has confirmed
+        """)
+    void safeSettingsAreNoAllClearWhileARiskRemains(String settings, String risk) {
+        assertThat(report("5.5.1", 2, settings).losses())
+                .singleElement()
+                .satisfies(loss -> assertThat(loss.problem()).contains(risk));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         5.3.3 | 1 | flushDiskType=ASYNC_FLUSH                                          | Set flushDiskType=SYNC_FLUSH on
         4.9.7 | 2 | brokerRole=ASYNC_MASTER inSyncReplicas=                            | Set brokerRole=SYNC_MASTER on
         5.3.3 | 2 | brokerRole=SYNC_MASTER inSyncReplicas=1 flushDiskType=SYNC_FLUSH   | Set inSyncReplicas=2 on
