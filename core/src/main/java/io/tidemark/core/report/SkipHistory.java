@@ -89,7 +89,9 @@ public record SkipHistory(List<Noted> notes, List<Reset> resets) {
                         .toList());
         Replay replay = switch (key.state) {
             case OPEN -> Replay.of(whole, key.broker, brokers);
-            case REPLAYED -> Replay.without("The group has since been reset to receive them.");
+            case REPLAYED ->
+                Replay.without("The group has since been reset to receive them. Check that it did: an observing broker"
+                        + " loses a reset if it fails before the consumers have read it.");
             case EXPIRED ->
                 Replay.without("They are older than the broker's fileReservedTime, so it may have deleted them.");
         };

@@ -49,7 +49,7 @@ record StallAdvice(String group, String broker, Position queue, long waiting) {
                             + " threads name it: a listener that takes batches may hang in a later message."));
             steps.add(skip("A skip drops the message, and repeats "
                     + (repeats == 0
-                            ? "no other message."
+                            ? "no other message. Restart an ordered consumer afterwards, if its listener still hangs."
                             : "the " + Words.count(repeats, "message") + " after it, up to offset "
                                     + (waiting + repeats) + ", which the consumer may have processed.")));
         }
