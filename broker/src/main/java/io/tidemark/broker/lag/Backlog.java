@@ -77,6 +77,9 @@ final class Backlog {
     /** When that message was stored, on the monotonic clock. */
     private long storedAt = QueuePulls.UNKNOWN;
 
+    /** When a message was stored that this pass has found finished before it knew the consumer, as at its first commit. */
+    private long unattributedStoredAt = QueuePulls.UNKNOWN;
+
     private final Turn turn = new Turn();
 
     /** Null unless the group runs, but has no offset in the queue. */
@@ -155,16 +158,23 @@ final class Backlog {
     void finishedTo(long next, TrackedGroup group, long now) {
         if (client != null) {
             turn.finished(group.progress(client.id), next, storedAt, locked, now);
+        } else {
+            unattributedStoredAt = storedAt;
         }
     }
 
     /** Records how far a running consumer has pulled. Call after {@link #findClient}. */
     void checkTurn(Pulls pulls, long pulledTo, TrackedGroup group, long now) {
+        long finishedStoredAt = unattributedStoredAt;
+        unattributedStoredAt = QueuePulls.UNKNOWN;
         // Most lag lasts for only one pass.
         if (client == null && !standing) {
             return;
         }
         turn.served(pulls.of(row.key, queueId, now), first, Math.min(pulledTo, end), now);
+        if (client != null && finishedStoredAt != QueuePulls.UNKNOWN) {
+            turn.finished(group.progress(client.id), first, finishedStoredAt, locked, now);
+        }
         // Consumers behind a proxy have no ids, so one could seem to overtake another.
         ConsumerProgress consumer = client == null || client.id.isEmpty() ? null : group.findProgress(client.id);
         if (consumer != null && standing) {

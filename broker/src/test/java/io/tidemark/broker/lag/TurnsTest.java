@@ -136,6 +136,16 @@ class TurnsTest {
     }
 
     @Test
+    void aConsumerIsAWorkerFromItsFirstCommit() {
+        pullInRounds();
+        offsets.put(0, 8L);
+
+        pass();
+
+        assertThat(workers()).hasSize(1);
+    }
+
+    @Test
     void aConsumerThatHangsIsNoWorkerAfterThirtySeconds() {
         pullInRounds();
         pass();
