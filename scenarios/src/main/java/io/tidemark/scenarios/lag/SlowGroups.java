@@ -26,7 +26,7 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.message.MessageExt;
 
 /**
- * Groups whose queues stand still for a minute at a time, although only two of them have a fault. They run from this object's creation. Owned
+ * Groups whose queues do not move for a minute at a time, although only two of them have a fault. They run from this object's creation. Owned
  * by one thread.
  */
 final class SlowGroups {
@@ -174,5 +174,15 @@ final class SlowGroups {
                 report.fault("its queues have no offset: " + offsets, offsets.size() == 2);
             });
         }
+        report.check("a slow consumer that outlives its broker is not stalled", this::outliveBroker);
+    }
+
+    private void outliveBroker() throws IOException, InterruptedException {
+        groups.broker().kill();
+        groups.broker().start();
+        Instant end = Instant.now().plusSeconds(70);
+        StatusWatch after = new StatusWatch(groups.stage());
+        after.await("a round of turns", "slow", group -> Instant.now().isAfter(end));
+        requireEqual("the statuses after the restart", after.seen("slow"), Set.of(GroupStatus.OK));
     }
 }
