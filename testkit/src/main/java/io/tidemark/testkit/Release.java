@@ -18,7 +18,7 @@ public record Release(String version, String commit, Path tree) {
 
     /** Returns the releases, oldest first. */
     public static List<Release> all() {
-        Path root = root();
+        Path root = Machine.tree();
         try {
             return Files.readAllLines(root.resolve(LIST)).stream()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
@@ -50,11 +50,5 @@ public record Release(String version, String commit, Path tree) {
     /** Returns the message for a test that is skipped because the release is not built. */
     public String requirement() {
         return "needs release " + version + " in " + tree + "; build it with scripts/build --releases";
-    }
-
-    /** Returns the source tree's root. Maven runs tests one directory below it. */
-    private static Path root() {
-        Path tree = Machine.tree();
-        return Files.exists(tree.resolve(LIST)) ? tree : tree.resolve("..").normalize();
     }
 }

@@ -23,7 +23,7 @@ public final class RocketMqJars {
 
     /** Returns the jars of a profile of scenarios/distributions/pom.xml, and downloads them first if necessary. */
     public static synchronized List<Path> of(String profile, String version) throws IOException {
-        Path directory = tree().resolve("scenarios/target/distributions/" + profile + "-" + version);
+        Path directory = Machine.tree().resolve("scenarios/target/distributions/" + profile + "-" + version);
         Path complete = directory.resolve(".complete");
         if (!Files.exists(complete)) {
             ClusterNode.deleteTree(directory);
@@ -43,7 +43,7 @@ public final class RocketMqJars {
                 "-q",
                 "-B",
                 "-ntp",
-                "--file=" + tree().resolve("scenarios/distributions/pom.xml"),
+                "--file=" + Machine.tree().resolve("scenarios/distributions/pom.xml"),
                 "--activate-profiles=" + profile,
                 "-Ddistribution.version=" + version,
                 "org.apache.maven.plugins:maven-dependency-plugin:" + pinned("maven-dependency-plugin.version")
@@ -58,7 +58,7 @@ public final class RocketMqJars {
 
     /** Returns a property of the root pom.xml. */
     public static String pinned(String property) {
-        Path pom = tree().resolve("pom.xml");
+        Path pom = Machine.tree().resolve("pom.xml");
         try {
             Matcher value =
                     Pattern.compile("<" + Pattern.quote(property) + ">([^<]+)<").matcher(Files.readString(pom));
@@ -69,12 +69,5 @@ public final class RocketMqJars {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** A test runs in the directory of its module. */
-    private static Path tree() {
-        return Files.isDirectory(Machine.tree().resolve("scenarios"))
-                ? Machine.tree()
-                : Machine.tree().resolve("..").normalize();
     }
 }

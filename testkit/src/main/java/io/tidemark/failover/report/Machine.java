@@ -14,9 +14,19 @@ public final class Machine {
 
     private Machine() {}
 
-    /** Returns the tree's top directory, which the script passes in. */
+    /** Returns the source tree's root. The scripts set it as a property; a test runs in its module, somewhere below the root. */
     public static Path tree() {
-        return Path.of(System.getProperty("tidemark.tree", "")).toAbsolutePath();
+        String stated = System.getProperty("tidemark.tree");
+        if (stated != null) {
+            return Path.of(stated).toAbsolutePath();
+        }
+        Path here = Path.of("").toAbsolutePath();
+        for (Path directory = here; directory != null; directory = directory.getParent()) {
+            if (Files.exists(directory.resolve("releases.txt"))) {
+                return directory;
+            }
+        }
+        return here;
     }
 
     /** Returns the tree's commit, with a plus sign if files differ from it. */
