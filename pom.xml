@@ -33,14 +33,14 @@
         <module>core</module>
         <module>client</module>
         <module>cli</module>
-        <module>testkit</module>
-        <module>failover</module>
+        <module>testing/testkit</module>
+        <module>testing/failover</module>
         <module>raft</module>
         <module>server</module>
         <module>rocketmq</module>
         <module>broker</module>
-        <module>scenarios</module>
-        <module>fuzz</module>
+        <module>testing/scenarios</module>
+        <module>testing/fuzz</module>
         <module>bench</module>
     </modules>
 

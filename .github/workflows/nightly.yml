@@ -31,7 +31,7 @@ jobs:
             target/scenarios/**/*.log
             target/test-image/*.log
             target/test-image/*/*.log
-            fuzz/target/crash-*
+            testing/fuzz/target/crash-*
 
   chaos:
     runs-on: ubuntu-24.04
@@ -52,7 +52,7 @@ jobs:
             target/failover/report.md
             target/failover/**/*.log
             target/scenarios/**/*.log
-            fuzz/target/crash-*
+            testing/fuzz/target/crash-*
 
   mutations:
     runs-on: ubuntu-24.04

@@ -33,4 +33,4 @@ jobs:
             target/failover/report.md
             target/failover/**/*.log
             target/scenarios/**/*.log
-            fuzz/target/crash-*
+            testing/fuzz/target/crash-*

@@ -48,7 +48,7 @@ need_rocketmq() { # VERSION CONTEXT
     if [[ ! -d $home/conf ]]; then
         install_from_conda openjdk=8 "$stand_ins/java8" || die "cannot install Java 8 for RocketMQ's image. That needs micromamba on the PATH."
         plugin=$(sed -n 's:.*<maven-dependency-plugin.version>\(.*\)</.*:\1:p' "$root/pom.xml")
-        logged "$stand_ins/log" mvn -B -ntp --file "$root/scenarios/distributions/pom.xml" -Pserver "-Ddistribution.version=$1" \
+        logged "$stand_ins/log" mvn -B -ntp --file "$root/testing/scenarios/distributions/pom.xml" -Pserver "-Ddistribution.version=$1" \
             "org.apache.maven.plugins:maven-dependency-plugin:$plugin:copy-dependencies" -DincludeScope=runtime "-DoutputDirectory=$home/lib"
         cp -R "$stand_ins/java8/jre" "$2"
         mkdir -p "$home"/{bin,conf}

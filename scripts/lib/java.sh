@@ -115,7 +115,7 @@ module_class_path() { # ROOT MODULE
         return
     fi
     local target=$1/$2/target jar found=''
-    for jar in "$target/tidemark-$2"-*.jar; do
+    for jar in "$target/tidemark-${2##*/}"-*.jar; do
         [[ -z $found ]] || die "several versions are built: $found $jar. Rebuild: (cd $1 && mvn -q -B clean package -DskipTests)"
         [[ ! -r $jar ]] || found=$jar
     done

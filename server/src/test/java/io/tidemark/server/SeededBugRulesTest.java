@@ -19,7 +19,7 @@ class SeededBugRulesTest {
     private static final Pattern TARGET = Pattern.compile("CLASS (\\S+)\\s+METHOD (\\w+)");
 
     static List<Path> scripts() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("..", "failover", "src", "bugs"))) {
+        try (Stream<Path> files = Files.list(Path.of("..", "testing", "failover", "src", "bugs"))) {
             return files.sorted().toList();
         }
     }
