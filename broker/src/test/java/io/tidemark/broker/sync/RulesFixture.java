@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync;
 
+import org.junit.jupiter.api.BeforeEach;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Lineage;
@@ -18,7 +19,12 @@ import java.util.List;
  */
 public abstract class RulesFixture extends TermFixture {
     public final FakeBroker broker = new FakeBroker();
-    public Context context = contextOf(broker);
+    public Context context;
+
+    @BeforeEach
+    void createContext() {
+        context = contextOf(broker);
+    }
 
     public static Lineage lineage(long branch, long mark, long stamp, Checkpoint... checkpoints) {
         List<Version> versions = List.of(new Version(branch, mark), new Version(1, 10), new Version(9, 5));
