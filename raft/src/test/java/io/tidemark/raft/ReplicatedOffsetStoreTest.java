@@ -3,6 +3,7 @@ package io.tidemark.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.testkit.OwnThread;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.ChangeKind;
@@ -104,7 +105,7 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
             TableChange set = TableChange.set(List.of(new Position(PositionKey.of("", "t", "g", 0), 5)));
             change(store, set.by(new Author(ChangeKind.SET, "ops", "", "", 0, 0)))
                     .awaitRevision();
-            backup = CompletableFuture.supplyAsync(() -> backUp(node));
+            backup = OwnThread.supply(() -> backUp(node));
             await().during(1, TimeUnit.SECONDS).until(() -> !backup.isDone());
         } finally {
             resumed.complete(true);

@@ -3,6 +3,7 @@ package io.tidemark.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.testkit.OwnThread;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.StoreStatus.Role;
@@ -42,7 +43,7 @@ abstract class ThreeStores {
         }
         Map<String, CompletableFuture<ReplicatedOffsetStore>> opening = new TreeMap<>();
         for (MemberAddress member : members) {
-            opening.put(member.nodeId(), CompletableFuture.supplyAsync(() -> open(member.nodeId(), true)));
+            opening.put(member.nodeId(), OwnThread.supply(() -> open(member.nodeId(), true)));
         }
         opening.forEach((node, store) ->
                 stores.put(node, store.orTimeout(60, TimeUnit.SECONDS).join()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.testkit.OwnThread;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
@@ -113,7 +114,7 @@ class NodeProcessTest {
                 "--set", "httpPort=" + httpPort,
                 "--set", "httpAuthentication=" + enabled);
         NodeProcess node = node(goodStore);
-        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> node.run(arguments));
+        CompletableFuture<NodeExitCode> ended = OwnThread.supply(() -> node.run(arguments));
         try {
             opened.get(20, TimeUnit.SECONDS);
             HttpTestClient client =
@@ -151,7 +152,7 @@ class NodeProcessTest {
     @Test
     void aStoppingNodeRespondsWhileItsClientLooksForAnother() throws Exception {
         NodeProcess node = node(goodStore);
-        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = OwnThread.supply(() -> run(node));
         opened.get(20, TimeUnit.SECONDS);
         try (TidemarkConnection client =
                 TidemarkConnection.open(new ServerAddress("127.0.0.1", port), Duration.ofSeconds(20))) {
@@ -190,7 +191,7 @@ class NodeProcessTest {
             });
         };
         NodeProcess node = node(factory);
-        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = OwnThread.supply(() -> run(node));
         opened.get(20, TimeUnit.SECONDS);
         assertThat(accepts()).isTrue();
 
@@ -209,7 +210,7 @@ class NodeProcessTest {
             throw new IllegalStateException("unreachable");
         };
         NodeProcess node = node(forming);
-        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = OwnThread.supply(() -> run(node));
         assertThat(waiting.await(20, TimeUnit.SECONDS)).isTrue();
         assertThat(accepts()).isTrue();
 
@@ -230,7 +231,7 @@ class NodeProcessTest {
             }
         };
         NodeProcess node = node(interrupted);
-        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = OwnThread.supply(() -> run(node));
         assertThat(loading.await(20, TimeUnit.SECONDS)).isTrue();
 
         assertThat(node.stop()).isEqualTo(NodeExitCode.ORDERED_STOP);
@@ -240,7 +241,7 @@ class NodeProcessTest {
     @Test
     void exitsOnAStoreFault() throws Exception {
         NodeProcess node = node(goodStore);
-        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = OwnThread.supply(() -> run(node));
 
         opened.get(20, TimeUnit.SECONDS).accept(new StoreFault("log device gone", true, new IOException("EIO")));
 
@@ -252,7 +253,7 @@ class NodeProcessTest {
     @Test
     void permanentFaultExitsWithACodeThatPreventsRestarts() throws Exception {
         NodeProcess node = node(goodStore);
-        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = OwnThread.supply(() -> run(node));
 
         opened.get(20, TimeUnit.SECONDS).accept(new StoreFault("damaged entry", false, new IOException("CRC")));
 
@@ -280,7 +281,7 @@ class NodeProcessTest {
                 hanging,
                 new StopDeadline(Duration.ofMinutes(1), Duration.ofMillis(100), halted::set),
                 new PrintStream(errors, true, UTF_8));
-        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = OwnThread.supply(() -> run(node));
 
         opened.get(20, TimeUnit.SECONDS).accept(new StoreFault("stuck", true, new IOException("EIO")));
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.testkit.OwnThread;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RejectionsBody;
@@ -201,7 +202,7 @@ class TidemarkConnectionTest {
         node.script = request -> new byte[0];
         Tidemark tidemark = MockNode.connect(node.address());
         CompletableFuture<Throwable> call =
-                CompletableFuture.supplyAsync(() -> catchThrowable(() -> tidemark.watch(1, 30_000)));
+                OwnThread.supply(() -> catchThrowable(() -> tidemark.watch(1, 30_000)));
         await().pollInterval(POLL).until(() -> node.requests.size() == 1);
 
         tidemark.close();

@@ -2,6 +2,7 @@ package io.tidemark.raft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testkit.OwnThread;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.StoreSettings.MemberAddress;
@@ -44,7 +45,7 @@ class PeerDirectoryTest {
 
             // The first response may arrive after the call has timed out.
             for (int round = 0; round < 3; round++) {
-                assertThat(CompletableFuture.supplyAsync(() -> peers.ask(new PeerId(asked.address(), 0)))
+                assertThat(OwnThread.supply(() -> peers.ask(new PeerId(asked.address(), 0)))
                                 .orTimeout(20, TimeUnit.SECONDS)
                                 .join())
                         .isEmpty();

@@ -3,6 +3,7 @@ package io.tidemark.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.testkit.OwnThread;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
@@ -73,7 +74,7 @@ class LocalMemberTest {
                 new OffsetStateMachine(table, leadership, new NoSnapshots(), EntryEffects.none(table), faults::add));
 
         assertThat(localMember.start(options)).isFalse();
-        CompletableFuture<Void> closed = CompletableFuture.runAsync(localMember::close);
+        CompletableFuture<Void> closed = OwnThread.run(localMember::close);
         closed.orTimeout(20, TimeUnit.SECONDS).join();
         assertThat(closed).isCompleted();
     }

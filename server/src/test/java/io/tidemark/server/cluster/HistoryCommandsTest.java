@@ -3,6 +3,7 @@ package io.tidemark.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.testkit.OwnThread;
 import io.tidemark.cli.TidemarkMain;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.failover.cluster.ClusterNode;
@@ -105,7 +106,7 @@ class HistoryCommandsTest {
     private String watched(String change) {
         StringWriter printed = new StringWriter();
         CompletableFuture<String> watch =
-                CompletableFuture.supplyAsync(() -> run("offsets watch --group billing --limit 3 -o json", printed));
+                OwnThread.supply(() -> run("offsets watch --group billing --limit 3 -o json", printed));
         await().atMost(ClusterNode.PATIENCE).until(() -> printed.toString().contains("Watching 3 positions"));
         String undo = undoOf(change);
         assertThat(watch)

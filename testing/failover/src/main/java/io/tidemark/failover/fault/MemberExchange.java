@@ -2,6 +2,7 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.testkit.OwnThread;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.core.offset.Position;
@@ -122,7 +123,7 @@ final class MemberExchange implements Fault {
     private void change(Round round, boolean marred, ClusterNode alone, Runnable change) throws Exception {
         if (marred) {
             ClusterNode leader = round.cluster().awaitLeader(); // first: it takes longer than most changes
-            CompletableFuture<Void> command = CompletableFuture.runAsync(change);
+            CompletableFuture<Void> command = OwnThread.run(change);
             round.goOn(Duration.ofMillis(round.random().nextInt(CHANGE_MILLIS)));
             switch (mishap) {
                 case LEADER_DIES -> kill(round, leader, command);
