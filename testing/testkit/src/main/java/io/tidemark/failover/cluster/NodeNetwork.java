@@ -384,6 +384,6 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private static boolean isInstalled(String program) {
-        return Stream.of("/usr/sbin", "/sbin").anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+        return new InstalledProgram(program).isThere();
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.failover.run;
 
+import io.tidemark.failover.cluster.InstalledProgram;
 import io.tidemark.failover.cluster.NodeNetwork;
 import io.tidemark.failover.cluster.SteeredClock;
 import io.tidemark.failover.disk.LossyDisks;
@@ -63,8 +64,8 @@ public enum Requirement {
             case NETWORK -> NodeNetwork.isAvailable();
             case IPV6 -> NodeNetwork.hasIpv6();
             case MOUNT -> SmallDisks.isAvailable();
-            case LOOP_DEVICE -> has("mkfs.ext4") && has("perl") && LossyDisks.isAvailable();
-            case STRACE -> has("strace") && SystemCallInjection.isAvailable();
+            case LOOP_DEVICE -> isOnPath("mkfs.ext4") && isOnPath("perl") && LossyDisks.isAvailable();
+            case STRACE -> isOnPath("strace") && SystemCallInjection.isAvailable();
             case PRLIMIT -> isOnPath("prlimit");
             case ETCD -> isOnPath("etcd");
             case FAKETIME -> SteeredClock.isAvailable();
@@ -80,12 +81,6 @@ public enum Requirement {
     }
 
     private static boolean isOnPath(String command) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, command)));
-    }
-
-    private static boolean has(String command) {
-        return Stream.of("/usr/sbin", "/sbin", "/usr/bin", "/bin")
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, command)));
+        return new InstalledProgram(command).isThere();
     }
 }
