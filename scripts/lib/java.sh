@@ -90,6 +90,12 @@ access_options() { # HOME
     fi
 }
 
+# Replaces this process with a JVM that has the access_options.
+exec_java() { # HOME ARGUMENT...
+    # shellcheck disable=SC2046 # one argument for each option
+    exec "$1/bin/java" $(access_options "$1") "${@:2}"
+}
+
 # Prints the option for a garbage collector, unless the environment or OPTIONS choose one. A JVM does not start with two.
 default_collector() { # COLLECTOR [OPTIONS]
     local choice='-XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC'

@@ -2,6 +2,7 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.BeforeEach;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.lineage.Checkpoint;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Feeds a standby directly. */
 class WitnessTest extends RulesFixture {
-    private final Standby standby = new Standby(context.store, context.environment, null);
+    private Standby standby;
     private final Witness witness = standby.witness;
 
     private static StoredState state(long token, long branch, long mark, long stamp, long position, Row... rows) {
@@ -101,6 +102,11 @@ class WitnessTest extends RulesFixture {
             assertThat(witness.of(ROW, queueId))
                     .isEqualTo(queueId == committed ? Witness.Change.NONE : Witness.Change.PROGRESS);
         }
+    }
+
+    @BeforeEach
+    void createStandby() {
+        standby = new Standby(context.store, context.environment, null);
     }
 
     @Test

@@ -26,13 +26,14 @@ public final class ShellSetup {
         String nameServer = stage.nameServer().address();
         writeScript(bin.resolve("mqadmin"), """
                 export NAMESRV_ADDR=%s ROCKETMQ_HOME=%s
-                exec %s -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.home="$ROCKETMQ_HOME" \\
+                exec %s %s -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.home="$ROCKETMQ_HOME" \\
                     -Drmq.logback.configurationFile="$ROCKETMQ_HOME/conf/rmq.logback.xml" \\
                     -cp "$ROCKETMQ_HOME/lib/*" org.apache.rocketmq.tools.command.MQAdminStartup "$@"
                 """.formatted(
                         nameServer,
                         quote(tools.home()),
-                        quote(JavaRuntime.current().home().resolve("bin/java"))));
+                        quote(JavaRuntime.current().home().resolve("bin/java")),
+                        String.join(" ", JavaRuntime.current().accessOptions())));
         Files.createSymbolicLink(bin.resolve("tidemark"), Machine.tree().resolve("scripts/tidemark"));
         Files.writeString(
                 directory.resolve("env"), """

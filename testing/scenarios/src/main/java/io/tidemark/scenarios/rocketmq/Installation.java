@@ -122,6 +122,7 @@ public final class Installation {
         } else {
             classPath += File.pathSeparator + lib() + "/*";
             command.addAll(RocketMqLauncher.MODULE_OPTIONS);
+            command.addAll(java.accessOptions());
         }
         command.addAll(jvmOptions);
         command.add(mainClass);

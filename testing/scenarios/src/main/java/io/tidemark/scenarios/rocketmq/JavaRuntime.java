@@ -51,6 +51,13 @@ public record JavaRuntime(Path home, int major) {
         }
     }
 
+    /** Returns the options without which this Java warns that Netty and RocksDB use native code and {@code Unsafe}. */
+    public List<String> accessOptions() {
+        return major < 24
+                ? List.of()
+                : List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+    }
+
     /** Returns 0 if the directory has no Java. */
     private static int majorOf(Path home) {
         Path java = home.resolve("bin/java");
