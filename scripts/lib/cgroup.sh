@@ -2,12 +2,12 @@
 # Reads the limits of Linux's cgroups, and finds none on other systems. Source this file; do not run it. It must work with bash 3.2.
 
 # Sets memory_limit_mib to the lowest memory limit of this process's cgroup and those above it, which stand for a container,
-# or for a systemd unit and its slices. Sets container_limit_mib to the limit of the topmost visible one. Both are empty
-# without a limit below the host's memory. The JVM must be given the limit, because it can miss it (JDK-8349988).
-# shellcheck disable=SC2034 # the callers use the variables
+# or for a systemd unit and its slices. It is empty without a limit below the host's memory.
+# The JVM must be given the limit, because it can miss it (JDK-8349988).
+# shellcheck disable=SC2034 # the callers use the variable
 find_memory_limit() {
     local controllers path mount file bytes mib host_kib
-    memory_limit_mib='' container_limit_mib=''
+    memory_limit_mib=''
     [[ $OSTYPE == linux* && -r /proc/$$/cgroup && -r /proc/meminfo ]] || return 0
     read -r _ host_kib _ </proc/meminfo
     while IFS=: read -r _ controllers path; do
@@ -25,7 +25,6 @@ find_memory_limit() {
             [[ $bytes =~ ^[0-9]{1,18}$ ]] || continue
             mib=$((bytes >> 20))
             ((mib < host_kib >> 10)) || continue
-            [[ -n $path ]] || container_limit_mib=$mib
             [[ -n $memory_limit_mib && $memory_limit_mib -le $mib ]] || memory_limit_mib=$mib
         done
     done </proc/$$/cgroup

@@ -3,7 +3,6 @@ package io.tidemark.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.OwnThread;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.ChangeKind;
@@ -12,6 +11,7 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.history.store.NodeHistory;
 import io.tidemark.raft.write.RecordingCommit;
+import io.tidemark.testkit.OwnThread;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

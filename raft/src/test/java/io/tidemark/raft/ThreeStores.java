@@ -3,13 +3,13 @@ package io.tidemark.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.OwnThread;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.StoreStatus.Role;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.thread.Threads;
+import io.tidemark.testkit.OwnThread;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -117,6 +117,7 @@ final class NodeProcess {
             throws SettingsException, ListenException, NodeStartException, InterruptedException {
         LOG.info("node={} is starting, version={}", settings.store().nodeId(), BuildVersion.CURRENT);
         Troubles troubles = new Troubles();
+        warnOfMemoryLimit(troubles);
         AccessControl access = access(settings, troubles);
         storeFactory.prepare(settings.store());
         ScheduledExecutorService timer = Threads.scheduler("tidemark-timer");
@@ -203,6 +204,15 @@ final class NodeProcess {
         } finally {
             timer.shutdownNow();
             storeFactory.abandon();
+        }
+    }
+
+    /** Raises the start script's warning. The script reads the limit, because the JVM can miss it. */
+    private static void warnOfMemoryLimit(Troubles troubles) {
+        String warning = System.getProperty("tidemark.memoryWarning", "");
+        if (!warning.isEmpty()) {
+            LOG.warn("{}", warning);
+            troubles.report("memory-limit", warning);
         }
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.OwnThread;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
@@ -13,6 +12,7 @@ import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.raft.StoreFault;
 import io.tidemark.server.StoreFactory.OpenStore;
 import io.tidemark.server.http.HttpTestClient;
+import io.tidemark.testkit.OwnThread;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync;
 
-import org.junit.jupiter.api.BeforeEach;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Lineage;
@@ -12,6 +11,7 @@ import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Row;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 
 /**
  * Stages the inputs of a decision directly. Tidemark's offsets have the version 2:20, descend from 1:10 and 9:5, have the stamp 7, and

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.OwnThread;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RejectionsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.RequestSigner;
+import io.tidemark.testkit.OwnThread;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
@@ -201,8 +201,7 @@ class TidemarkConnectionTest {
     void closeAbortsACallAndIsFinal() {
         node.script = request -> new byte[0];
         Tidemark tidemark = MockNode.connect(node.address());
-        CompletableFuture<Throwable> call =
-                OwnThread.supply(() -> catchThrowable(() -> tidemark.watch(1, 30_000)));
+        CompletableFuture<Throwable> call = OwnThread.supply(() -> catchThrowable(() -> tidemark.watch(1, 30_000)));
         await().pollInterval(POLL).until(() -> node.requests.size() == 1);
 
         tidemark.close();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.failover.cluster.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,15 +67,43 @@ class MemoryLimitScriptTest {
         assertThat(server("4:memory:/", "25%").said()).isEqualTo(unlimited);
     }
 
-    @Test
-    void aTightLimitStopsAContainerButOnlyWarnsAUnitThatMayHaveRunWithIt() throws IOException {
-        limit(UNIT + "/memory.max", 700L << 20);
-        EndedProgram unit = server("0::" + UNIT, "512m");
-        assertThat(unit.code()).isZero();
-        assertThat(unit.said()).contains("memory limit of 700 MiB", "the kernel may kill this node");
+    @ParameterizedTest
+    @CsvSource({"0::/, memory.max", "0::" + UNIT + ", " + UNIT + "/memory.max"})
+    void aNodeStartsUnderATightLimitAndWarnsInItsLogAndStatus(String membership, String file) throws IOException {
+        limit(file, 700L << 20);
+        FreePorts ports = new FreePorts();
+        int port = ports.next("127.0.0.1");
+        List<String> node = inCgroup(
+                membership,
+                "TIDEMARK_STORE_PATH_ROOT_DIR=" + directory.resolve("data"),
+                "TIDEMARK_NODE_ID=n1",
+                "TIDEMARK_MEMBERS=n1=127.0.0.1:" + ports.next("127.0.0.1"),
+                "TIDEMARK_LISTEN_PORT=" + port,
+                "TIDEMARK_HTTP_PORT=" + ports.next("127.0.0.1"),
+                "TIDEMARK_HEAP=512m",
+                "TIDEMARK_CACHE_DIR=off",
+                script("server"),
+                "--form");
+        List<String> status = List.of(script("tidemark"), "cluster", "status", "--servers", "127.0.0.1:" + port);
+        String warning = "the memory limit of 700 MiB is too low for TIDEMARK_HEAP=512m";
 
-        limit("memory.max", 700L << 20);
-        assertThat(server("0::/", "512m").code()).isEqualTo(2);
+        try (JavaProcess process = JavaProcess.start(directory, new ProcessBuilder(node))) {
+            process.await("a leader", () -> EndedProgram.of(status).isGood());
+
+            assertThat(EndedProgram.of(status).said()).contains(warning);
+            assertThat(process.printed()).anyMatch(line -> line.contains("WARN") && line.contains(warning));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"64, 35%, 2", "95, 512m, 2", "128, 35%, 0", "256, 512m, 0", "1024, 90%, 0", "2048, 2g, 0"})
+    void onlyALimitInWhichAnEmptyNodeCannotRunIsRejected(long limitMib, String heap, int code) throws IOException {
+        limit("memory.max", limitMib << 20);
+
+        EndedProgram server = server("0::/", heap);
+
+        assertThat(server.code()).isEqualTo(code);
+        assertThat(server.said().contains("too low even for an empty node")).isEqualTo(code == 2);
     }
 
     @Test
@@ -108,6 +138,10 @@ class MemoryLimitScriptTest {
     }
 
     private EndedProgram run(String membership, String... arguments) throws IOException {
+        return EndedProgram.in(directory, inCgroup(membership, arguments));
+    }
+
+    private List<String> inCgroup(String membership, String... arguments) throws IOException {
         Files.writeString(directory.resolve("membership"), "5:pids:/other.slice\n" + membership + "\n");
         List<String> command = new ArrayList<>(UNSHARE);
         command.addAll(List.of(
@@ -116,6 +150,6 @@ class MemoryLimitScriptTest {
                 "mount --bind cgroup /sys/fs/cgroup && mount --bind membership /proc/$$/cgroup && exec env \"$@\"",
                 "-"));
         command.addAll(List.of(arguments));
-        return EndedProgram.in(directory, command);
+        return command;
     }
 }

@@ -7,8 +7,6 @@ import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes under a memory limit that the kernel enforces. */
 @NeedsEngine
@@ -47,13 +45,11 @@ class MemoryLimitTest {
         assertNoNodeWasRestarted();
     }
 
-    @ParameterizedTest
-    @CsvSource({"64, 35%", "256, 35%", "1024, 90%", "2048, 2g"})
-    void aLimitThatLeavesTooLittleBesideTheHeapIsRejected(int limitMib, String heap) {
-        EndedProgram node = runN3(limitMib + "m", heap);
+    @Test
+    void aLimitInWhichAnEmptyNodeCannotRunIsRejected() {
+        EndedProgram node = runN3("64m", "35%");
 
-        assertThat(node.said())
-                .contains("memory limit of " + limitMib + " MiB", "TIDEMARK_HEAP=" + heap, "Raise the limit");
+        assertThat(node.said()).contains("memory limit of 64 MiB", "Raise the limit");
         assertThat(node.code()).isEqualTo(2);
     }
 

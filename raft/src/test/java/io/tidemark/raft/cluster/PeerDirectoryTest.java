@@ -2,15 +2,14 @@ package io.tidemark.raft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testkit.OwnThread;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.rpc.PeerStateRequest;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.rpc.RaftRpc;
+import io.tidemark.testkit.OwnThread;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,6 @@ package io.tidemark.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.OwnThread;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
@@ -25,6 +24,7 @@ import io.tidemark.raft.apply.OffsetStateMachine;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.cluster.Members;
 import io.tidemark.raft.rpc.RaftRpc;
+import io.tidemark.testkit.OwnThread;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

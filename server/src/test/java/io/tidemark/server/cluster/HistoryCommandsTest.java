@@ -3,11 +3,11 @@ package io.tidemark.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.OwnThread;
 import io.tidemark.cli.TidemarkMain;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.OwnThread;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.OwnThread;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.core.offset.Position;
@@ -15,6 +14,7 @@ import io.tidemark.failover.cluster.MemberChanges;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Requirement;
 import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.OwnThread;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -6,11 +6,8 @@ import io.tidemark.failover.cluster.SteeredClock;
 import io.tidemark.failover.disk.LossyDisks;
 import io.tidemark.failover.disk.SmallDisks;
 import io.tidemark.failover.disk.SystemCallInjection;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** A capability of the machine that a fault needs. */
 public enum Requirement {
