@@ -79,6 +79,31 @@ jobs:
       - uses: ./.github/actions/tools
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/test-image --docker
 
+  # The commands of docs/operating/containers.md. No other test pulls the published base images.
+  compose:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: scripts/package
+      - name: Start the nodes
+        timeout-minutes: 10
+        run: |
+          docker compose up --build --detach
+          until docker compose exec -T n1 healthcheck ready; do sleep 1; done
+          until docker compose exec -T n1 tidemark cluster status; do sleep 1; done
+          curl --fail --silent --show-error http://127.0.0.1:10923/health/ready
+      - name: Attach a broker
+        timeout-minutes: 10
+        run: |
+          docker compose --profile rocketmq up --build --detach
+          until docker compose exec -T n1 tidemark brokers list | grep -E '^broker-a .*\battached\b'; do sleep 1; done
+      - if: failure()
+        run: docker compose --profile rocketmq logs --no-color
+
   scan:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
