@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, faults, scenarios-1, scenarios-2, scenarios-3, scenarios-4, image]
+        part: [tests, faults, scenarios-1, scenarios-2, scenarios-3, scenarios-4, image, machine]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -29,6 +29,7 @@ jobs:
             target/failover/report.md
             target/failover/**/*.log
             target/scenarios/**/*.log
+            target/test-machine/*/*.log
             target/test-image/*.log
             target/test-image/*/*.log
             testing/fuzz/target/crash-*
