@@ -2,6 +2,7 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.host.dledger.DledgerQueues;
 import io.tidemark.broker.host.dledger.FollowerCopies;
+import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.offsets.StockOffsetTable;
 import io.tidemark.broker.host.release.Mechanism;
 import io.tidemark.broker.host.release.Mechanisms;
@@ -126,7 +127,7 @@ public final class Installation {
         version.requireSupported();
         version.warnIfUntested(logger);
         Mode mode = settings.observes ? Mode.OBSERVE : settings.strict ? Mode.STRICT : Mode.FULL;
-        Mechanisms mechanisms = new Mechanisms(version, Symbol.USES_DLEDGER.isTrue(controller.getMessageStoreConfig()));
+        Mechanisms mechanisms = new Mechanisms(version, RocketMqLog.usesDledger(controller));
         if (!mechanisms.isOn(Mechanism.OFFSETS)) {
             if (!settings.strict && !settings.servers.isEmpty()) {
                 UnsupportedReplica.report(controller, settings, identity(mode, version), mechanisms, logger);

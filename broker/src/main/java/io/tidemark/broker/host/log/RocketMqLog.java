@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.store.CommitLog;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
 import org.apache.rocketmq.store.MessageStore;
@@ -26,7 +27,6 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.jspecify.annotations.Nullable;
 
 /** The commit log and queues of a running broker. Thread-safe. */
-@SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger, which brokers still run
 public final class RocketMqLog implements MessageLog {
     /** RocketMQ's default for how far a slave may lag and still count as a replica. */
     private static final long SLAVE_LAG_BYTES_MAX = 256L << 20;
@@ -60,6 +60,7 @@ public final class RocketMqLog implements MessageLog {
     private final @Nullable Object replication;
 
     private final boolean hasEpochs;
+    private final boolean usesDledger;
 
     /** Null without DLedger. */
     private final @Nullable Object elector;
@@ -79,13 +80,22 @@ public final class RocketMqLog implements MessageLog {
         config = controller.getMessageStoreConfig();
         withPlugins = controller.getMessageStore();
         store = storeOf(controller);
+        usesDledger = usesDledger(controller);
         files = (MappedFileQueue) Symbol.LOG_FILES.get(store.getCommitLog());
         replication = Symbol.HA_SERVICE.call(store);
         hasEpochs = Symbol.EPOCHS.isOf(replication);
         replicationSignal = Symbol.HA_SIGNAL.call(replication);
         slaves = replication == null ? new AtomicInteger() : (AtomicInteger) Symbol.SLAVE_COUNT.get(replication);
         slavePosition = replication == null ? new AtomicLong() : (AtomicLong) Symbol.SLAVE_POSITION.get(replication);
-        elector = config.isEnableDLegerCommitLog() ? Symbol.ELECTOR.get(dledgerServer()) : null;
+        elector = usesDledger ? Symbol.ELECTOR.get(dledgerServer()) : null;
+    }
+
+    /**
+     * Checks the class of the log, because RocketMQ has deprecated the switch that chooses it. A subclass that is not DLedger's
+     * lacks DLedger's symbols, which turns the plug-in off.
+     */
+    public static boolean usesDledger(BrokerController controller) {
+        return storeOf(controller).getCommitLog().getClass() != CommitLog.class;
     }
 
     public static DefaultMessageStore storeOf(BrokerController controller) {
@@ -108,11 +118,11 @@ public final class RocketMqLog implements MessageLog {
     /** Returns DLedger's record of this member's role and term, or null without DLedger. */
     @Nullable
     public Object dledgerState() {
-        return config.isEnableDLegerCommitLog() ? Symbol.DLEDGER_STATE.get(dledgerServer()) : null;
+        return usesDledger ? Symbol.DLEDGER_STATE.get(dledgerServer()) : null;
     }
 
     public WriteBarrier writeBarrier() {
-        return config.isEnableDLegerCommitLog() ? WriteBarrier.ofDledger(dledgerServer()) : WriteBarrier.NONE;
+        return usesDledger ? WriteBarrier.ofDledger(dledgerServer()) : WriteBarrier.NONE;
     }
 
     private Object dledgerServer() {
@@ -132,7 +142,7 @@ public final class RocketMqLog implements MessageLog {
 
     /** DLedger's log ends at what a majority has, and an acting master writes no messages of its own. */
     private boolean isWrittenByOthers() {
-        return config.isEnableDLegerCommitLog() || config.getBrokerRole() == BrokerRole.SLAVE;
+        return usesDledger || config.getBrokerRole() == BrokerRole.SLAVE;
     }
 
     @Override
@@ -143,7 +153,7 @@ public final class RocketMqLog implements MessageLog {
 
     @Override
     public boolean isCommittedByMajority() {
-        return config.isEnableDLegerCommitLog();
+        return usesDledger;
     }
 
     @Override
@@ -178,7 +188,7 @@ public final class RocketMqLog implements MessageLog {
 
     @Override
     public boolean isFlushed(long position) {
-        if (config.isEnableDLegerCommitLog()) {
+        if (usesDledger) {
             // A member that loses its tail gets it back from the majority before it can lead.
             return true;
         }
@@ -190,8 +200,7 @@ public final class RocketMqLog implements MessageLog {
 
     @Override
     public int flushIntervalMillis() {
-        boolean forcesFlushes =
-                !config.isEnableDLegerCommitLog() && config.getFlushDiskType() == FlushDiskType.ASYNC_FLUSH;
+        boolean forcesFlushes = !usesDledger && config.getFlushDiskType() == FlushDiskType.ASYNC_FLUSH;
         return forcesFlushes ? flushIntervalMillis : 0;
     }
 
@@ -268,7 +277,7 @@ public final class RocketMqLog implements MessageLog {
             // A consumer would read a lowered offset as a logical one. The table and the store have physical offsets.
             return offset;
         }
-        return config.isEnableDLegerCommitLog()
+        return usesDledger
                 ? lower(topic, queueId, offset, position -> position < logEnd && storedOffset(store, position) < offset)
                 : clamp(topic, queueId, offset, logEnd);
     }

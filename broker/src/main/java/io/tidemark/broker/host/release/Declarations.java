@@ -36,7 +36,7 @@ final class Declarations {
     static @Nullable Class<?> load(String name) {
         try {
             return Class.forName(name, false, Declarations.class.getClassLoader());
-        } catch (ClassNotFoundException | NoClassDefFoundError absent) {
+        } catch (ClassNotFoundException | LinkageError absent) {
             return null;
         }
     }
@@ -45,9 +45,14 @@ final class Declarations {
     static @Nullable AccessibleObject find(Class<?> owner, String... signatures) {
         for (String signature : signatures) {
             String name = signature.split("\\(", -1)[0];
-            Member found = find(owner, name, member -> signature.equals(name + parameters(member)));
-            if (found != null) {
-                return (AccessibleObject) found;
+            try {
+                Member found = find(owner, name, member -> signature.equals(name + parameters(member)));
+                if (found != null) {
+                    return (AccessibleObject) found;
+                }
+            } catch (LinkageError inSignature) {
+                // Reflection shows no member of a class if one member names a missing class.
+                return null;
             }
         }
         return null;

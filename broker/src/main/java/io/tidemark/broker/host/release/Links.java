@@ -96,7 +96,7 @@ final class Links {
         try {
             Class<?> type = Declarations.load(owner.replace('/', '.'));
             return type != null && Declarations.find(type, name, member -> descriptor.equals(describe(member))) != null;
-        } catch (NoClassDefFoundError inSignature) {
+        } catch (LinkageError inSignature) {
             return false;
         }
     }

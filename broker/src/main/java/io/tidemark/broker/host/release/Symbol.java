@@ -37,7 +37,6 @@ public enum Symbol {
     IN_CONTAINER(OFFSETS, Owner.BROKER_CONFIG, "isInBrokerContainer()", "5.0.0"),
     CONTROLLER_MODE(OFFSETS, Owner.BROKER_CONFIG, "isEnableControllerMode()", "5.0.0"),
     SLAVE_MAY_ACT(OFFSETS, Owner.BROKER_CONFIG, "isEnableSlaveActingMaster()", "5.0.0"),
-    USES_DLEDGER(OFFSETS, Owner.STORE_CONFIG, "isEnableDLegerCommitLog()"),
     ISOLATED(OFFSETS, Owner.BROKER, "isIsolated()", "5.0.0"),
     RUNNING(OFFSETS, Owner.LONG_POLLS, "started"),
     SHUT_DOWN(OFFSETS, Owner.BROKER, "shutdown", "5.0.0"),

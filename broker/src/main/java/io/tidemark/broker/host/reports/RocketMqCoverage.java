@@ -144,7 +144,7 @@ public final class RocketMqCoverage implements Coverage {
         return Arrays.asList(
                 "brokerRole=" + store.getBrokerRole(),
                 "flushDiskType=" + store.getFlushDiskType(),
-                "enableDLegerCommitLog=" + Symbol.USES_DLEDGER.isTrue(store),
+                "enableDLegerCommitLog=" + log.isCommittedByMajority(),
                 "enableControllerMode=" + Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig()),
                 "allAckInSyncStateSet=" + Symbol.ALL_REPLICAS_ACKNOWLEDGE.isTrue(store),
                 "inSyncReplicas=" + Objects.toString(Symbol.ACKNOWLEDGING_REPLICAS.call(store), ""),

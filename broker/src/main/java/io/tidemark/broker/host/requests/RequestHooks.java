@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.requests;
 
+import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
@@ -42,6 +43,7 @@ public final class RequestHooks {
     private final Resets resets;
     private final @Nullable SurvivorHooks survivors;
     private final AdminHooks admin;
+    private final boolean usesDledger;
 
     public RequestHooks(
             BrokerController controller,
@@ -59,6 +61,7 @@ public final class RequestHooks {
         this.consumers = consumers;
         this.resets = replicator.resets();
         this.survivors = survivors;
+        this.usesDledger = RocketMqLog.usesDledger(controller);
         this.admin = new AdminHooks(controller, replicator, offsets, consumers);
     }
 
@@ -171,13 +174,11 @@ public final class RequestHooks {
     }
 
     /** Consumers send POP requests to a deposed master until they refresh their routes. Each message from there would come again. */
-    @SuppressWarnings("deprecation") // RocketMQ 5.5.1 deprecates DLedger
     private boolean rejectsPops() {
         return !replicator.observes()
                 && controller.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE
                 && !Symbol.SLAVE_MAY_ACT.isTrue(controller.getBrokerConfig())
-                && (Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig())
-                        || controller.getMessageStoreConfig().isEnableDLegerCommitLog());
+                && (Symbol.CONTROLLER_MODE.isTrue(controller.getBrokerConfig()) || usesDledger);
     }
 
     private @Nullable RemotingCommand commit(Exchange exchange) throws Exception {
