@@ -2,6 +2,7 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.host.dledger.DledgerQueues;
 import io.tidemark.broker.host.dledger.FollowerCopies;
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.offsets.StockOffsetTable;
 import io.tidemark.broker.host.release.Mechanism;
@@ -29,7 +30,6 @@ import io.tidemark.broker.sync.ReplicatorThreads;
 import io.tidemark.broker.sync.SystemEnvironment;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
-import io.tidemark.broker.sync.report.HookGuard;
 import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.ReplicaReport;
@@ -40,9 +40,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -51,7 +49,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
-import org.apache.rocketmq.broker.transaction.AbstractTransactionalMessageCheckListener;
 
 /** Installs the plug-in in a broker that has loaded its store but has not started. This is the composition root. */
 public final class Installation {
@@ -59,33 +56,43 @@ public final class Installation {
 
     /** Installs the plug-in. An exception ends the broker's start, and needs a {@code tidemarkStrict} that is true or invalid. */
     public static void install(BrokerController controller) {
-        PluginLog logger = new BrokerLogger(controller);
+        PluginLog logger = BrokerLogger.of(controller);
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        AbstractTransactionalMessageCheckListener listener = SiteListener.create(loader, logger);
-        listener.setBrokerController(controller);
-        controller.setTransactionalMessageCheckListener(listener);
+        SiteListener.install(controller, loader, logger);
 
-        PluginJars.warnIfSeveral(loader, logger);
-        List<Runnable> undo = new ArrayList<>();
+        Hooks hooks = null;
         boolean mayBeStrict = Boolean.getBoolean("tidemark.strict");
         try {
             Properties brokerConf = brokerConf(controller);
-            mayBeStrict = true;
-            PluginSettings settings = PluginSettings.load(brokerConf, System.getProperties());
+            mayBeStrict |= Boolean.parseBoolean(
+                    brokerConf.getProperty("tidemarkStrict", "").trim());
+            PluginJars.warnIfSeveral(loader, logger);
+            PluginSettings settings;
+            try {
+                settings = PluginSettings.load(brokerConf, System.getProperties());
+            } catch (IllegalArgumentException strictOrInvalid) {
+                mayBeStrict = true;
+                throw strictOrInvalid;
+            }
             mayBeStrict = settings != null && settings.strict;
             if (settings == null) {
                 stayInactive(controller, brokerConf, logger);
             } else {
                 settings.warnings().forEach(logger::warn);
-                start(controller, settings, undo, logger);
+                hooks = new Hooks(logger);
+                start(controller, settings, hooks, logger);
             }
         } catch (IOException | RuntimeException | Error e) {
+            // Also for a strict broker, whose container keeps running.
+            boolean isStock = hooks == null || hooks.removeAll();
             if (mayBeStrict) {
                 logger.error("the broker does not start: " + e.getMessage(), e);
                 throw new IllegalStateException(e.getMessage(), e);
             }
-            undo.forEach(Runnable::run);
-            String cause = "the plug-in cannot start, so the broker runs as a stock broker: " + e;
+            String cause = isStock
+                    ? "the plug-in cannot start, so the broker runs as a stock broker: " + e
+                    : "the plug-in cannot start, and cannot remove its hooks: " + e
+                            + ". Restart the broker without the plug-in's jar";
             logger.error(cause, e);
             showCause(controller, cause, logger);
         }
@@ -103,8 +110,8 @@ public final class Installation {
 
     private static void showCause(BrokerController controller, String cause, PluginLog logger) {
         try {
-            RuntimeInfo.show(controller, new HookGuard(logger), () -> Collections.singletonMap("tidemarkCause", cause));
-        } catch (RuntimeException | LinkageError e) {
+            RuntimeInfo.show(controller, new Hooks(logger), () -> Collections.singletonMap("tidemarkCause", cause));
+        } catch (RuntimeException | Error e) {
             logger.error("cannot add tidemarkCause to brokerStatus", e);
         }
     }
@@ -119,9 +126,7 @@ public final class Installation {
         return PluginSettings.read(Paths.get(file.toString()));
     }
 
-    /** @param undo gets what must run if this method fails half-way */
-    private static void start(
-            BrokerController controller, PluginSettings settings, List<Runnable> undo, PluginLog logger)
+    private static void start(BrokerController controller, PluginSettings settings, Hooks hooks, PluginLog logger)
             throws IOException {
         RocketMqVersion version = RocketMqVersion.current();
         version.requireSupported();
@@ -137,18 +142,17 @@ public final class Installation {
         if (!mechanisms.defect().isEmpty()) {
             logger.warn(mechanisms.defect() + " Update the plug-in's jar");
         }
-        HookGuard hooks = new HookGuard(logger);
         // The repair comes first: it needs no Tidemark, and all other parts read the queues.
         DledgerQueues dledger = mechanisms.isOn(Mechanism.QUEUE_REPAIR)
                 ? new DledgerQueues(controller, settings.observes, hooks, logger)
                 : null;
-        SettingsUpdates.install(controller, logger);
+        SettingsUpdates.install(controller, hooks, logger);
         SettingsWatch watch = new SettingsWatch(settings, logger);
         if (settings.servers.isEmpty()) {
             throw new IllegalArgumentException(watch.problem());
         }
         String brokerName = BrokerName.inTidemark(controller.getBrokerConfig().getBrokerName());
-        StockOffsetTable table = new StockOffsetTable(controller, mode);
+        StockOffsetTable table = new StockOffsetTable(controller, mode, hooks);
         RocketMqBroker broker =
                 new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis, hooks);
         if (dledger != null) {
@@ -164,8 +168,9 @@ public final class Installation {
         }
         Replicator replicator = new Replicator(
                 broker, connections, settings.attachTimeoutMillis, mode, new SystemEnvironment(logger), logger);
-        undo.add(replicator::abandon);
-        hooks.reportTo(replicator::failed);
+        // This also ends the threads.
+        hooks.onRemoval(replicator::abandon);
+        hooks.guard.reportTo(replicator::failed);
         if (dledger != null) {
             dledger.recordIn(replicator::record);
         }
@@ -208,8 +213,8 @@ public final class Installation {
                 survivors.reset(row, offsets);
             }
         });
-        new RequestHooks(controller, replicator, lag, heartbeats, table, broker.consumers(), survivors).install();
-        new PullHook(replicator, broker.consumers(), broker.log(), lag, survivors).install(controller);
+        new RequestHooks(controller, replicator, lag, heartbeats, table, broker.consumers(), survivors).install(hooks);
+        new PullHook(replicator, broker.consumers(), broker.log(), lag, survivors).install(controller, hooks);
         RuntimeInfo.show(controller, hooks, () -> {
             Map<String, String> fields = replicator.statusFields();
             fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));
@@ -221,7 +226,7 @@ public final class Installation {
         if (mode != Mode.OBSERVE) {
             FollowerCopies.install(controller, broker.log(), hooks);
         }
-        broker.log().store.getDispatcherList().addLast(message -> hooks.run("the role", replicator::checkRole));
+        hooks.dispatchLast(broker.log().store, message -> hooks.guard.run("the role", replicator::checkRole));
         table.announceSavesTo(replicator);
         if (mechanisms.isOn(Mechanism.REPORTS)) {
             new Reporter(lag, connections.get(), settings.servers.size(), replicator::token, logger)
@@ -232,30 +237,34 @@ public final class Installation {
         // Last, because these threads make the broker's own services wait for them.
         startThreads(
                 new ReplicatorThreads(replicator, logger),
-                survivors == null ? () -> {} : () -> hooks.run("surviving consumers", survivors::tick),
-                member);
-        undo.clear();
+                survivors == null ? () -> {} : () -> hooks.guard.run("surviving consumers", survivors::tick),
+                member,
+                hooks);
         logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes + " strict="
                 + settings.strict + " version="
                 + Installation.class.getPackage().getImplementationVersion() + " mechanisms=" + mechanisms);
     }
 
     /** The JVM waits for the last writes. A broker that is removed from a container leaves no hook behind. */
-    private static void startThreads(ReplicatorThreads threads, Runnable onTick, ReplicaReporter member) {
+    private static void startThreads(ReplicatorThreads threads, Runnable onTick, ReplicaReporter member, Hooks hooks) {
         Runnable shutdown = () -> {
             threads.close();
             member.awaitGoodbye();
         };
         Thread hook = new Thread(shutdown, "tidemark-shutdown");
-        Runtime.getRuntime().addShutdownHook(hook);
+        hooks.add(() -> Runtime.getRuntime().addShutdownHook(hook), () -> removeShutdownHook(hook));
         threads.start(onTick, () -> {
             member.awaitGoodbye();
-            try {
-                Runtime.getRuntime().removeShutdownHook(hook);
-            } catch (IllegalStateException exiting) {
-                // The JVM is running its hooks, this one among them.
-            }
+            removeShutdownHook(hook);
         });
+    }
+
+    private static void removeShutdownHook(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException exiting) {
+            // The JVM is running its hooks, this one among them.
+        }
     }
 
     private static ReplicaReport.Identity identity(Mode mode, RocketMqVersion version) {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.host;
 
 import io.tidemark.broker.host.catalog.RocketMqCatalog;
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.log.LogBeforeFiles;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.offsets.RocketMqFiles;
@@ -29,7 +30,6 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.OwnService;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.port.StoreFiles;
-import io.tidemark.broker.sync.report.HookGuard;
 import io.tidemark.broker.sync.table.RowNames;
 import java.io.IOException;
 import java.nio.file.Paths;
@@ -83,7 +83,7 @@ final class RocketMqBroker implements Broker {
             Mechanisms mechanisms,
             Mode mode,
             int flushIntervalMillis,
-            HookGuard hooks)
+            Hooks hooks)
             throws IOException {
         this.controller = controller;
         this.offsets = offsets;
@@ -111,19 +111,18 @@ final class RocketMqBroker implements Broker {
         Object member = log.dledgerState();
         this.dledger = member == null ? null : dledgerRole(member);
         this.endAtStart = dledger == null ? log.end() : -1;
-        this.failedWrites = new FailedWrites(controller, log.store, mode);
+        this.failedWrites = new FailedWrites(controller, log.store, mode, hooks);
         this.catalog = new RocketMqCatalog(controller, offsets, log);
-        offsets.beforeCopies((row, positions) -> hooks.run("copied offsets", () -> {
+        offsets.beforeCopies((row, positions) -> hooks.guard.run("copied offsets", () -> {
             if (ownWrites.pops(RowNames.group(row))) {
                 catalog.rewindIfTopicIsMissing(row, positions);
             }
         }));
-        log.store
-                .getDispatcherList()
-                .addLast(message -> hooks.run("the count of own writes", () -> ownWrites.dispatch(message)));
+        hooks.dispatchLast(
+                log.store, message -> hooks.guard.run("the count of own writes", () -> ownWrites.dispatch(message)));
         ownServices.add(new TransactionChecks(offsets, log));
         if (mechanisms.isOn(Mechanism.POP_RETRIES)) {
-            ownServices.addAll(PopRetries.install(controller, this, log.writeBarrier()));
+            ownServices.addAll(PopRetries.install(controller, this, log.writeBarrier(), hooks));
         }
         Object timers = Symbol.TIMER_STORE.call(controller);
         if (timers != null && mechanisms.isOn(Mechanism.TIMERS)) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host;
 
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.settings.PluginSettings;
@@ -17,9 +18,9 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 final class SettingsUpdates {
     private SettingsUpdates() {}
 
-    static void install(BrokerController controller, PluginLog logger) {
+    static void install(BrokerController controller, Hooks hooks, PluginLog logger) {
         for (StockProcessor stock : StockProcessor.of(controller, RequestCode.UPDATE_BROKER_CONFIG)) {
-            stock.wrap((connection, request) -> {
+            stock.wrap(hooks, (connection, request) -> {
                 // RocketMQ updates under this lock, and iterates the settings meanwhile.
                 synchronized (stock.processor) {
                     try {

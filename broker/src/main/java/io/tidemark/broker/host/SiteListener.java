@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URL;
 import java.util.Collections;
+import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.transaction.AbstractTransactionalMessageCheckListener;
 import org.apache.rocketmq.broker.transaction.queue.DefaultTransactionalMessageCheckListener;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,13 @@ final class SiteListener {
     private static final String PLUGIN_CLASS = "io.tidemark.broker.TidemarkPlugin";
 
     private SiteListener() {}
+
+    /** Replaces the plug-in's entry point with that listener. An exception of the listener would end a stock broker's start too. */
+    static void install(BrokerController controller, ClassLoader loader, PluginLog logger) {
+        AbstractTransactionalMessageCheckListener listener = create(loader, logger);
+        listener.setBrokerController(controller);
+        controller.setTransactionalMessageCheckListener(listener);
+    }
 
     /**
      * Creates the first listener other than the plug-in's that any line of any such resource names. Returns RocketMQ's
@@ -34,7 +42,7 @@ final class SiteListener {
                         .getDeclaredConstructor()
                         .newInstance();
             }
-        } catch (IOException | ReflectiveOperationException | ClassCastException | LinkageError e) {
+        } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
             logger.error(
                     "cannot create the site's transaction check listener, so the default one runs; correct " + RESOURCE,
                     e);

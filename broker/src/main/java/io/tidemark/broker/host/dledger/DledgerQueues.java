@@ -1,11 +1,11 @@
 package io.tidemark.broker.host.dledger;
 
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.replica.Gap;
 import io.tidemark.broker.sync.port.PluginLog;
-import io.tidemark.broker.sync.report.HookGuard;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Uncovered;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class DledgerQueues {
     private long missing;
     private volatile @Nullable Throwable failure;
 
-    public DledgerQueues(BrokerController controller, boolean observes, HookGuard hooks, PluginLog logger)
+    public DledgerQueues(BrokerController controller, boolean observes, Hooks hooks, PluginLog logger)
             throws IOException {
         DefaultMessageStore store = RocketMqLog.storeOf(controller);
         this.controller = controller;
@@ -55,7 +55,7 @@ public final class DledgerQueues {
                 RequestCode.DELETE_TOPIC_IN_BROKER_LIST,
                 RequestCode.CLEAN_UNUSED_TOPIC);
         if (!log.usesRocksDb) { // which indexes asynchronously
-            store.addDispatcher(message -> {
+            hooks.dispatchLast(store, message -> {
                 try {
                     check.check(message);
                 } catch (RuntimeException | Error e) {
@@ -90,10 +90,10 @@ public final class DledgerQueues {
         }
     }
 
-    private void recordDeletions(HookGuard hooks, int... codes) {
+    private void recordDeletions(Hooks hooks, int... codes) {
         for (int code : codes) {
             StockProcessor.of(controller, code)
-                    .forEach(stock -> stock.wrap((connection, request) -> {
+                    .forEach(stock -> stock.wrap(hooks, (connection, request) -> {
                         Set<String> topics =
                                 new HashSet<>(log.store.getConsumeQueueTable().keySet());
                         long logEnd = log.store.getConfirmOffset();
@@ -101,7 +101,7 @@ public final class DledgerQueues {
                             return stock.processor.processRequest(connection, request);
                         } finally {
                             topics.removeIf(log.store.getConsumeQueueTable()::containsKey);
-                            hooks.run("deleted topics", () -> log.recordDeletion(topics, logEnd));
+                            hooks.guard.run("deleted topics", () -> log.recordDeletion(topics, logEnd));
                         }
                     }));
         }

@@ -2,12 +2,12 @@ package io.tidemark.broker.host.dledger;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.log.WriteBarrier;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.sync.Sleeper;
-import io.tidemark.broker.sync.report.HookGuard;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
@@ -39,7 +39,7 @@ public final class FollowerCopies {
     }
 
     /** Does nothing without DLedger. */
-    public static void install(BrokerController controller, RocketMqLog log, HookGuard hooks) {
+    public static void install(BrokerController controller, RocketMqLog log, Hooks hooks) {
         Object state = log.dledgerState();
         if (state == null) {
             return;

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.offsets;
 
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.lineage.TableMark;
@@ -42,11 +43,12 @@ public final class StockOffsetTable implements BrokerOffsets {
     private volatile Runnable beforeWrite = () -> {};
 
     /** Must be called after the broker has loaded its offsets, and before it starts. */
-    public StockOffsetTable(BrokerController controller, Mode mode) {
+    public StockOffsetTable(BrokerController controller, Mode mode, Hooks hooks) {
         this.mode = mode;
         this.manager = controller.getConsumerOffsetManager();
-        this.table = new ObservedTable(manager, manager.getOffsetTable(), System::nanoTime);
-        Symbol.SET_TABLE.call(manager, table);
+        Map<String, ConcurrentMap<Integer, Long>> loaded = manager.getOffsetTable();
+        this.table = new ObservedTable(manager, loaded, System::nanoTime);
+        hooks.add(() -> Symbol.SET_TABLE.call(manager, table), () -> Symbol.SET_TABLE.call(manager, loaded));
         this.savesOnlyCommits = Objects.equals(Symbol.CONFIG_STORE.call(controller.getBrokerConfig()), "v2")
                 || Symbol.SAVES_INCREMENTALLY.isTrue(controller.getBrokerConfig());
     }

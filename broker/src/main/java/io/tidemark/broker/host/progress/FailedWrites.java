@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.progress;
 
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.Role;
@@ -23,12 +24,12 @@ public final class FailedWrites {
     private volatile boolean isSlave;
 
     /** Must be called before the broker starts. */
-    public FailedWrites(BrokerController controller, DefaultMessageStore store, Mode mode) {
+    public FailedWrites(BrokerController controller, DefaultMessageStore store, Mode mode, Hooks hooks) {
         this.store = store;
         boolean hasBridge = Symbol.BRIDGE.exists();
         this.dropsWhileBusy = !hasBridge && Symbol.ASYNC_DELAYS.isTrue(controller.getMessageStoreConfig());
         if (hasBridge) {
-            WatchedBridge.install(controller, mode != Mode.OBSERVE, () -> failed = true);
+            WatchedBridge.install(controller, mode != Mode.OBSERVE, () -> failed = true, hooks);
         }
     }
 

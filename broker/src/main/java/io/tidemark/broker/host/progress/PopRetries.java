@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.progress;
 
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.log.WriteBarrier;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.Broker;
@@ -33,10 +34,13 @@ public final class PopRetries implements OwnService {
     }
 
     /** Replaces the revive threads of a broker that has not started them. */
-    public static List<OwnService> install(BrokerController controller, Broker broker, WriteBarrier barrier) {
+    public static List<OwnService> install(
+            BrokerController controller, Broker broker, WriteBarrier barrier, Hooks hooks) {
         Object processor = Symbol.ACKS.get(controller);
         String topic = (String) Symbol.REVIVE_TOPIC.get(processor);
         Object[] threads = (Object[]) Symbol.REVIVE_THREADS.get(processor);
+        Object[] stock = threads.clone();
+        hooks.onRemoval(() -> System.arraycopy(stock, 0, threads, 0, stock.length));
         List<OwnService> queues = new ArrayList<>();
         for (int queueId = 0; queueId < threads.length; queueId++) {
             HeldReviveService service = new HeldReviveService(controller, topic, queueId);

@@ -1,11 +1,11 @@
 package io.tidemark.broker.host.progress;
 
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.sync.port.Cursor;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.OwnService;
-import io.tidemark.broker.sync.report.HookGuard;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import org.apache.rocketmq.store.MessageStore;
@@ -29,28 +29,27 @@ public final class TimerMessages implements OwnService {
     private final TimerDeliveries deliveries;
     private volatile boolean holds;
 
-    private TimerMessages(TimerMessageStore timers, MessageStore store, Mode mode, HookGuard hooks) {
+    private TimerMessages(TimerMessageStore timers, MessageStore store, Mode mode, Hooks hooks) {
         this.timers = timers;
         this.saved = (TimerCheckpoint) Symbol.TIMER_CHECKPOINT.get(timers);
         this.store = store;
 
         int capacity = ((BlockingQueue<?>) Symbol.DUE_TIMERS.get(timers)).remainingCapacity();
-        this.deliveries = new TimerDeliveries(capacity, mode, this::delivers, this::uncount, hooks);
+        this.deliveries = new TimerDeliveries(capacity, mode, this::delivers, this::uncount, hooks.guard);
     }
 
     /** Replaces the queue of a {@code TimerMessageStore} that has not started, and adds a {@link TimerRewind}. */
-    public static OwnService install(Object timers, RocketMqLog log, Mode mode, HookGuard hooks) {
+    public static OwnService install(Object timers, RocketMqLog log, Mode mode, Hooks hooks) {
         TimerMessages service = new TimerMessages((TimerMessageStore) timers, log.store, mode, hooks);
-        Symbol.DUE_TIMERS.set(timers, service.deliveries);
+        hooks.replace(Symbol.DUE_TIMERS, timers, service.deliveries);
         // DLedger never truncates what a running broker has indexed.
         if (mode != Mode.OBSERVE && log.dledgerState() == null) {
             TimerRewind rewind = new TimerRewind(
                     () -> log.queueEnd(TimerMessageStore.TIMER_TOPIC, 0),
                     service.timers::getQueueOffset,
                     offset -> Symbol.TIMER_READ_OFFSET.set(timers, offset));
-            log.store
-                    .getDispatcherList()
-                    .addFirst(message -> hooks.run("the rewind of timers", () -> rewind.dispatch(message)));
+            hooks.dispatchFirst(
+                    log.store, message -> hooks.guard.run("the rewind of timers", () -> rewind.dispatch(message)));
         }
         return service;
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.progress;
 
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.release.Symbol;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -32,8 +33,8 @@ final class WatchedBridge extends EscapeBridge {
         this.onFailure = onFailure;
     }
 
-    static void install(BrokerController controller, boolean retries, Runnable onFailure) {
-        Symbol.BRIDGE.set(controller, new WatchedBridge(controller, retries, onFailure));
+    static void install(BrokerController controller, boolean retries, Runnable onFailure, Hooks hooks) {
+        hooks.replace(Symbol.BRIDGE, controller, new WatchedBridge(controller, retries, onFailure));
     }
 
     @Override

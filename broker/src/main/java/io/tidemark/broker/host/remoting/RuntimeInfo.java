@@ -2,7 +2,7 @@ package io.tidemark.broker.host.remoting;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.broker.sync.report.HookGuard;
+import io.tidemark.broker.host.hook.Hooks;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -15,7 +15,7 @@ public final class RuntimeInfo {
 
     private RuntimeInfo() {}
 
-    public static void show(BrokerController controller, HookGuard hooks, Supplier<Map<String, String>> fields) {
+    public static void show(BrokerController controller, Hooks hooks, Supplier<Map<String, String>> fields) {
         for (StockProcessor stock : StockProcessor.of(controller, REQUEST_CODE)) {
             stock.edit(hooks, response -> add(fields.get(), response));
         }

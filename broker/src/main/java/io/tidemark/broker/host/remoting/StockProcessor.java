@@ -1,8 +1,8 @@
 package io.tidemark.broker.host.remoting;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.release.Symbol;
-import io.tidemark.broker.sync.report.HookGuard;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -48,19 +48,21 @@ public final class StockProcessor {
     }
 
     /** Lets a hook edit each response that has a body. */
-    public void edit(HookGuard hooks, Consumer<RemotingCommand> editor) {
-        wrap((connection, request) -> {
+    public void edit(Hooks hooks, Consumer<RemotingCommand> editor) {
+        wrap(hooks, (connection, request) -> {
             RemotingCommand response = processor.processRequest(connection, request);
             if (response != null && Exchange.succeeded(response) && response.getBody() != null) {
-                hooks.run("requests with code " + code, () -> editor.accept(response));
+                hooks.guard.run("requests with code " + code, () -> editor.accept(response));
             }
             return response;
         });
     }
 
     /** Sends the requests to a wrapper from now on, on the same executor. */
-    public void wrap(Wrapper wrapper) {
-        server.registerProcessor(code, wrapped(wrapper), executor);
+    public void wrap(Hooks hooks, Wrapper wrapper) {
+        hooks.add(
+                () -> server.registerProcessor(code, wrapped(wrapper), executor),
+                () -> server.registerProcessor(code, processor, executor));
     }
 
     public NettyRequestProcessor wrapped(Wrapper wrapper) {

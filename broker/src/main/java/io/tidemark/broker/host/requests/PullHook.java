@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.requests;
 
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
@@ -47,11 +48,11 @@ public final class PullHook {
         this.survivors = survivors;
     }
 
-    public void install(BrokerController controller) {
+    public void install(BrokerController controller, Hooks hooks) {
         for (int code : new int[] {RequestCode.PULL_MESSAGE, RequestCode.LITE_PULL_MESSAGE}) {
             for (StockProcessor stock : StockProcessor.of(controller, code)) {
                 if (!stock.isFallback) {
-                    stock.wrap(Exchange.wrapper(stock, replicator, this::pull));
+                    stock.wrap(hooks, Exchange.wrapper(stock, replicator, this::pull));
                 }
             }
         }

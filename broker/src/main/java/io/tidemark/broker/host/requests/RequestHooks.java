@@ -1,5 +1,6 @@
 package io.tidemark.broker.host.requests;
 
+import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.ChannelConnection;
@@ -19,9 +20,7 @@ import io.tidemark.broker.sync.table.CommitListener;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.AdminCommand;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -65,25 +64,23 @@ public final class RequestHooks {
         this.admin = new AdminHooks(controller, replicator, offsets, consumers);
     }
 
-    /** Wraps the processors of both of the broker's ports. If it fails, it has wrapped none. */
-    public void install() {
-        List<Runnable> registrations = new ArrayList<>();
-        handlers().forEach((code, handler) -> {
-            for (StockProcessor stock : StockProcessor.of(controller, code)) {
-                if (!stock.isFallback || code != RequestCode.POP_MESSAGE) {
-                    registrations.add(() -> stock.wrap(Exchange.wrapper(stock, replicator, handler)));
-                }
-            }
-        });
+    /** Wraps the processors of both of the broker's ports. */
+    public void install(Hooks hooks) {
         Object polls = Symbol.POP_POLLS.call(Symbol.POP_PROCESSOR.call(controller));
         if (polls != null && Symbol.WOKEN_POPS.isOf(polls)) {
             // A POP request that has waited for a message resumes here, and not at its port.
             StockProcessor stock =
                     StockProcessor.of(controller, RequestCode.POP_MESSAGE).get(0);
             Exchange.Handler resume = woken -> rejectsPops() ? notMaster() : woken.process();
-            Symbol.WOKEN_POPS.set(polls, stock.wrapped(Exchange.wrapper(stock, replicator, resume)));
+            hooks.replace(Symbol.WOKEN_POPS, polls, stock.wrapped(Exchange.wrapper(stock, replicator, resume)));
         }
-        registrations.forEach(Runnable::run);
+        handlers().forEach((code, handler) -> {
+            for (StockProcessor stock : StockProcessor.of(controller, code)) {
+                if (!stock.isFallback || code != RequestCode.POP_MESSAGE) {
+                    stock.wrap(hooks, Exchange.wrapper(stock, replicator, handler));
+                }
+            }
+        });
     }
 
     private Map<Integer, Exchange.Handler> handlers() {
