@@ -235,7 +235,7 @@ public final class Installation {
         }
         member.start(broker::isRunning, replicator::isStopped);
         // Last, because these threads make the broker's own services wait for them.
-        startThreads(
+        PluginThreads.start(
                 new ReplicatorThreads(replicator, logger),
                 survivors == null ? () -> {} : () -> hooks.guard.run("surviving consumers", survivors::tick),
                 member,
@@ -243,28 +243,6 @@ public final class Installation {
         logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes + " strict="
                 + settings.strict + " version="
                 + Installation.class.getPackage().getImplementationVersion() + " mechanisms=" + mechanisms);
-    }
-
-    /** The JVM waits for the last writes. A broker that is removed from a container leaves no hook behind. */
-    private static void startThreads(ReplicatorThreads threads, Runnable onTick, ReplicaReporter member, Hooks hooks) {
-        Runnable shutdown = () -> {
-            threads.close();
-            member.awaitGoodbye();
-        };
-        Thread hook = new Thread(shutdown, "tidemark-shutdown");
-        hooks.add(() -> Runtime.getRuntime().addShutdownHook(hook), () -> removeShutdownHook(hook));
-        threads.start(onTick, () -> {
-            member.awaitGoodbye();
-            removeShutdownHook(hook);
-        });
-    }
-
-    private static void removeShutdownHook(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException exiting) {
-            // The JVM is running its hooks, this one among them.
-        }
     }
 
     private static ReplicaReport.Identity identity(Mode mode, RocketMqVersion version) {
