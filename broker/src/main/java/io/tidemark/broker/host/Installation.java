@@ -1,10 +1,8 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.host.dledger.DledgerQueues;
 import io.tidemark.broker.host.dledger.FollowerCopies;
 import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.log.RocketMqLog;
-import io.tidemark.broker.host.offsets.StockOffsetTable;
 import io.tidemark.broker.host.release.Mechanism;
 import io.tidemark.broker.host.release.Mechanisms;
 import io.tidemark.broker.host.release.RocketMqVersion;
@@ -25,29 +23,20 @@ import io.tidemark.broker.replica.Neighbours;
 import io.tidemark.broker.replica.ReplicaReporter;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.survivor.SavedMessages;
-import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.ReplicatorThreads;
-import io.tidemark.broker.sync.SystemEnvironment;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
-import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.ReplicaReport;
 import io.tidemark.broker.wire.Texts;
-import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.TidemarkConnection;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 
 /** Installs the plug-in in a broker that has loaded its store but has not started. This is the composition root. */
@@ -142,105 +131,88 @@ public final class Installation {
         if (!mechanisms.defect().isEmpty()) {
             logger.warn(mechanisms.defect() + " Update the plug-in's jar");
         }
-        // The repair comes first: it needs no Tidemark, and all other parts read the queues.
-        DledgerQueues dledger = mechanisms.isOn(Mechanism.QUEUE_REPAIR)
-                ? new DledgerQueues(controller, settings.observes, hooks, logger)
-                : null;
-        SettingsUpdates.install(controller, hooks, logger);
-        SettingsWatch watch = new SettingsWatch(settings, logger);
-        if (settings.servers.isEmpty()) {
-            throw new IllegalArgumentException(watch.problem());
-        }
-        String brokerName = BrokerName.inTidemark(controller.getBrokerConfig().getBrokerName());
-        StockOffsetTable table = new StockOffsetTable(controller, mode, hooks);
-        RocketMqBroker broker =
-                new RocketMqBroker(controller, table, version, mechanisms, mode, settings.flushIntervalMillis, hooks);
-        if (dledger != null) {
-            broker.log().withholdProofWhile(dledger::proveNothing);
-        }
-        Path store = Paths.get(controller.getMessageStoreConfig().getStorePathRootDir());
-        ClusterGuard guard = new ClusterGuard(
-                settings, brokerName, broker::isOwnOrMasterAddress, store.resolve("tidemark.cluster"), logger::warn);
-        guard.start();
-        Supplier<Tidemark> connections = () -> new TidemarkConnection(settings, brokerName, guard);
-        if (settings.strict) {
-            requireReachable(connections, settings);
-        }
-        Replicator replicator = new Replicator(
-                broker, connections, settings.attachTimeoutMillis, mode, new SystemEnvironment(logger), logger);
-        // This also ends the threads.
-        hooks.onRemoval(replicator::abandon);
-        hooks.guard.reportTo(replicator::failed);
-        if (dledger != null) {
-            dledger.recordIn(replicator::record);
-        }
+        CoreAssembly core = new CoreAssembly(controller, settings, version, mechanisms, mode, hooks, logger);
         Heartbeats heartbeats = new Heartbeats(logger);
         ClusterBrokers cluster = new ClusterBrokers(controller, logger);
         ReplicaReporter member = new ReplicaReporter(
-                broker::address,
+                core.broker::address,
                 identity(mode, version),
                 () -> {
-                    Forecast forecast = watch.amend(replicator.forecast(), connections, guard.roundTripMillis());
-                    return mechanisms.amend(dledger == null ? forecast : dledger.amend(forecast));
+                    Forecast forecast = core.watch.amend(
+                            core.replicator.forecast(), core.connections, core.guard.roundTripMillis());
+                    return mechanisms.amend(core.dledger == null ? forecast : core.dledger.amend(forecast));
                 },
-                new RocketMqCoverage(controller, broker, broker.log(), version, heartbeats, settings, guard, dledger),
-                broker.replication(),
-                new KnownPeers(store.resolve("tidemark.peers"), logger::warn),
-                new Neighbours(cluster::others, store.resolve("tidemark.retired"), logger::warn),
-                new TidemarkConnection(settings, brokerName, guard),
+                new RocketMqCoverage(
+                        controller,
+                        core.broker,
+                        core.broker.log(),
+                        version,
+                        heartbeats,
+                        settings,
+                        core.guard,
+                        core.dledger),
+                core.broker.replication(),
+                new KnownPeers(core.store.resolve("tidemark.peers"), logger::warn),
+                new Neighbours(cluster::others, core.store.resolve("tidemark.retired"), logger::warn),
+                new TidemarkConnection(settings, core.brokerName, core.guard),
                 logger);
-        RocketMqQueues queues = new RocketMqQueues(controller, broker.log(), heartbeats, broker.consumers().pulls);
+        RocketMqQueues queues =
+                new RocketMqQueues(controller, core.broker.log(), heartbeats, core.broker.consumers().pulls);
         LagTracker lag = new LagTracker(
-                table::rows,
-                table.changes(),
+                core.table::rows,
+                core.table.changes(),
                 queues,
-                replicator.resets()::statuses,
-                replicator::record,
+                core.replicator.resets()::statuses,
+                core.replicator::record,
                 System::nanoTime,
                 System::currentTimeMillis);
-        SavedMessages saved = new SavedMessages(settings.observes, broker::address, replicator::record, logger);
+        SavedMessages saved =
+                new SavedMessages(settings.observes, core.broker::address, core.replicator::record, logger);
         SurvivorHooks survivors = mechanisms.isOn(Mechanism.SURVIVORS)
                 ? new SurvivorHooks(
                         controller,
-                        replicator,
-                        new RocketMqSurvivorHost(controller, broker.log(), queues, replicator::followsEndedPolls),
-                        table,
+                        core.replicator,
+                        new RocketMqSurvivorHost(
+                                controller, core.broker.log(), queues, core.replicator::followsEndedPolls),
+                        core.table,
                         saved)
                 : null;
-        replicator.resets().onReset((row, offsets) -> {
+        core.replicator.resets().onReset((row, offsets) -> {
             lag.reset(row);
             if (survivors != null) {
                 survivors.reset(row, offsets);
             }
         });
-        new RequestHooks(controller, replicator, lag, heartbeats, table, broker.consumers(), survivors).install(hooks);
-        new PullHook(replicator, broker.consumers(), broker.log(), lag, survivors).install(controller, hooks);
+        new RequestHooks(controller, core.replicator, lag, heartbeats, core.table, core.broker.consumers(), survivors)
+                .install(hooks);
+        new PullHook(core.replicator, core.broker.consumers(), core.broker.log(), lag, survivors)
+                .install(controller, hooks);
         RuntimeInfo.show(controller, hooks, () -> {
-            Map<String, String> fields = replicator.statusFields();
+            Map<String, String> fields = core.replicator.statusFields();
             fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));
-            if (!watch.problem().isEmpty()) {
-                fields.put("tidemarkCause", "cannot use " + watch.problem());
+            if (!core.watch.problem().isEmpty()) {
+                fields.put("tidemarkCause", "cannot use " + core.watch.problem());
             }
             return fields;
         });
         if (mode != Mode.OBSERVE) {
-            FollowerCopies.install(controller, broker.log(), hooks);
+            FollowerCopies.install(controller, core.broker.log(), hooks);
         }
-        hooks.dispatchLast(broker.log().store, message -> hooks.guard.run("the role", replicator::checkRole));
-        table.announceSavesTo(replicator);
+        hooks.dispatchLast(core.broker.log().store, message -> hooks.guard.run("the role", core.replicator::checkRole));
+        core.table.announceSavesTo(core.replicator);
         if (mechanisms.isOn(Mechanism.REPORTS)) {
-            new Reporter(lag, connections.get(), settings.servers.size(), replicator::token, logger)
-                    .start(replicator::isStopped);
-            cluster.start(broker::isRunning, replicator::isStopped);
+            new Reporter(lag, core.connections.get(), settings.servers.size(), core.replicator::token, logger)
+                    .start(core.replicator::isStopped);
+            cluster.start(core.broker::isRunning, core.replicator::isStopped);
         }
-        member.start(broker::isRunning, replicator::isStopped);
-        // Last, because these threads make the broker's own services wait for them.
+        member.start(core.broker::isRunning, core.replicator::isStopped);
+        // Last, because these threads make the core.broker's own services wait for them.
         PluginThreads.start(
-                new ReplicatorThreads(replicator, logger),
+                new ReplicatorThreads(core.replicator, logger),
                 survivors == null ? () -> {} : () -> hooks.guard.run("surviving consumers", survivors::tick),
                 member,
                 hooks);
-        logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes + " strict="
+        logger.info("installed for brokerName=" + core.brokerName + " observe=" + settings.observes + " strict="
                 + settings.strict + " version="
                 + Installation.class.getPackage().getImplementationVersion() + " mechanisms=" + mechanisms);
     }
@@ -251,25 +223,5 @@ public final class Installation {
                 Texts.label(mode),
                 Objects.toString(Installation.class.getPackage().getImplementationVersion(), ""),
                 version.name);
-    }
-
-    private static void requireReachable(Supplier<Tidemark> connections, PluginSettings settings) {
-        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.attachTimeoutMillis);
-        try (Tidemark tidemark = connections.get()) {
-            for (int attempts = 1; ; attempts++) {
-                try {
-                    tidemark.describeClaim();
-                    return;
-                } catch (IOException e) {
-                    if (attempts >= settings.servers.size() && System.nanoTime() - deadlineNanos >= 0) {
-                        throw new UncheckedIOException(
-                                "tidemarkStrict=true, and Tidemark is not available: " + e.getMessage()
-                                        + ". Start Tidemark, or set tidemarkStrict=false to use the broker's own offsets",
-                                e);
-                    }
-                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
-                }
-            }
-        }
     }
 }
