@@ -8,35 +8,20 @@ import io.tidemark.broker.host.release.Mechanisms;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.RuntimeInfo;
-import io.tidemark.broker.host.reports.ClusterBrokers;
-import io.tidemark.broker.host.reports.Heartbeats;
-import io.tidemark.broker.host.reports.RocketMqCoverage;
-import io.tidemark.broker.host.reports.RocketMqQueues;
 import io.tidemark.broker.host.requests.PullHook;
 import io.tidemark.broker.host.requests.RequestHooks;
 import io.tidemark.broker.host.requests.RocketMqSurvivorHost;
 import io.tidemark.broker.host.requests.SurvivorHooks;
-import io.tidemark.broker.lag.LagTracker;
-import io.tidemark.broker.lag.Reporter;
-import io.tidemark.broker.replica.KnownPeers;
-import io.tidemark.broker.replica.Neighbours;
-import io.tidemark.broker.replica.ReplicaReporter;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.survivor.SavedMessages;
 import io.tidemark.broker.sync.ReplicatorThreads;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
-import io.tidemark.broker.wire.Forecast;
-import io.tidemark.broker.wire.ReplicaReport;
-import io.tidemark.broker.wire.Texts;
-import io.tidemark.broker.wire.TidemarkConnection;
 import java.io.IOException;
 import java.nio.file.Paths;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
-import java.util.concurrent.ThreadLocalRandom;
 import org.apache.rocketmq.broker.BrokerController;
 
 /** Installs the plug-in in a broker that has loaded its store but has not started. This is the composition root. */
@@ -124,7 +109,8 @@ public final class Installation {
         Mechanisms mechanisms = new Mechanisms(version, RocketMqLog.usesDledger(controller));
         if (!mechanisms.isOn(Mechanism.OFFSETS)) {
             if (!settings.strict && !settings.servers.isEmpty()) {
-                UnsupportedReplica.report(controller, settings, identity(mode, version), mechanisms, logger);
+                UnsupportedReplica.report(
+                        controller, settings, ReportAssembly.identity(mode, version), mechanisms, logger);
             }
             throw new IllegalStateException(mechanisms.defect());
         }
@@ -132,40 +118,7 @@ public final class Installation {
             logger.warn(mechanisms.defect() + " Update the plug-in's jar");
         }
         CoreAssembly core = new CoreAssembly(controller, settings, version, mechanisms, mode, hooks, logger);
-        Heartbeats heartbeats = new Heartbeats(logger);
-        ClusterBrokers cluster = new ClusterBrokers(controller, logger);
-        ReplicaReporter member = new ReplicaReporter(
-                core.broker::address,
-                identity(mode, version),
-                () -> {
-                    Forecast forecast = core.watch.amend(
-                            core.replicator.forecast(), core.connections, core.guard.roundTripMillis());
-                    return mechanisms.amend(core.dledger == null ? forecast : core.dledger.amend(forecast));
-                },
-                new RocketMqCoverage(
-                        controller,
-                        core.broker,
-                        core.broker.log(),
-                        version,
-                        heartbeats,
-                        settings,
-                        core.guard,
-                        core.dledger),
-                core.broker.replication(),
-                new KnownPeers(core.store.resolve("tidemark.peers"), logger::warn),
-                new Neighbours(cluster::others, core.store.resolve("tidemark.retired"), logger::warn),
-                new TidemarkConnection(settings, core.brokerName, core.guard),
-                logger);
-        RocketMqQueues queues =
-                new RocketMqQueues(controller, core.broker.log(), heartbeats, core.broker.consumers().pulls);
-        LagTracker lag = new LagTracker(
-                core.table::rows,
-                core.table.changes(),
-                queues,
-                core.replicator.resets()::statuses,
-                core.replicator::record,
-                System::nanoTime,
-                System::currentTimeMillis);
+        ReportAssembly reports = new ReportAssembly(core);
         SavedMessages saved =
                 new SavedMessages(settings.observes, core.broker::address, core.replicator::record, logger);
         SurvivorHooks survivors = mechanisms.isOn(Mechanism.SURVIVORS)
@@ -173,19 +126,26 @@ public final class Installation {
                         controller,
                         core.replicator,
                         new RocketMqSurvivorHost(
-                                controller, core.broker.log(), queues, core.replicator::followsEndedPolls),
+                                controller, core.broker.log(), reports.queues, core.replicator::followsEndedPolls),
                         core.table,
                         saved)
                 : null;
         core.replicator.resets().onReset((row, offsets) -> {
-            lag.reset(row);
+            reports.lag.reset(row);
             if (survivors != null) {
                 survivors.reset(row, offsets);
             }
         });
-        new RequestHooks(controller, core.replicator, lag, heartbeats, core.table, core.broker.consumers(), survivors)
+        new RequestHooks(
+                        controller,
+                        core.replicator,
+                        reports.lag,
+                        reports.heartbeats,
+                        core.table,
+                        core.broker.consumers(),
+                        survivors)
                 .install(hooks);
-        new PullHook(core.replicator, core.broker.consumers(), core.broker.log(), lag, survivors)
+        new PullHook(core.replicator, core.broker.consumers(), core.broker.log(), reports.lag, survivors)
                 .install(controller, hooks);
         RuntimeInfo.show(controller, hooks, () -> {
             Map<String, String> fields = core.replicator.statusFields();
@@ -200,28 +160,15 @@ public final class Installation {
         }
         hooks.dispatchLast(core.broker.log().store, message -> hooks.guard.run("the role", core.replicator::checkRole));
         core.table.announceSavesTo(core.replicator);
-        if (mechanisms.isOn(Mechanism.REPORTS)) {
-            new Reporter(lag, core.connections.get(), settings.servers.size(), core.replicator::token, logger)
-                    .start(core.replicator::isStopped);
-            cluster.start(core.broker::isRunning, core.replicator::isStopped);
-        }
-        member.start(core.broker::isRunning, core.replicator::isStopped);
+        reports.start();
         // Last, because these threads make the core.broker's own services wait for them.
         PluginThreads.start(
                 new ReplicatorThreads(core.replicator, logger),
                 survivors == null ? () -> {} : () -> hooks.guard.run("surviving consumers", survivors::tick),
-                member,
+                reports.member,
                 hooks);
         logger.info("installed for brokerName=" + core.brokerName + " observe=" + settings.observes + " strict="
                 + settings.strict + " version="
                 + Installation.class.getPackage().getImplementationVersion() + " mechanisms=" + mechanisms);
-    }
-
-    private static ReplicaReport.Identity identity(Mode mode, RocketMqVersion version) {
-        return new ReplicaReport.Identity(
-                ThreadLocalRandom.current().nextLong(),
-                Texts.label(mode),
-                Objects.toString(Installation.class.getPackage().getImplementationVersion(), ""),
-                version.name);
     }
 }
