@@ -1,6 +1,5 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.host.dledger.FollowerCopies;
 import io.tidemark.broker.host.hook.Hooks;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.release.Mechanism;
@@ -8,23 +7,17 @@ import io.tidemark.broker.host.release.Mechanisms;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.RuntimeInfo;
-import io.tidemark.broker.host.requests.PullHook;
-import io.tidemark.broker.host.requests.RequestHooks;
-import io.tidemark.broker.host.requests.RocketMqSurvivorHost;
-import io.tidemark.broker.host.requests.SurvivorHooks;
 import io.tidemark.broker.settings.PluginSettings;
-import io.tidemark.broker.survivor.SavedMessages;
 import io.tidemark.broker.sync.ReplicatorThreads;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.io.IOException;
 import java.nio.file.Paths;
 import java.util.Collections;
-import java.util.Map;
 import java.util.Properties;
 import org.apache.rocketmq.broker.BrokerController;
 
-/** Installs the plug-in in a broker that has loaded its store but has not started. This is the composition root. */
+/** Installs the plug-in in a broker that has loaded its store but has not started. It leaves the wiring to three assemblies, and handles their failures. */
 public final class Installation {
     private Installation() {}
 
@@ -119,54 +112,11 @@ public final class Installation {
         }
         CoreAssembly core = new CoreAssembly(controller, settings, version, mechanisms, mode, hooks, logger);
         ReportAssembly reports = new ReportAssembly(core);
-        SavedMessages saved =
-                new SavedMessages(settings.observes, core.broker::address, core.replicator::record, logger);
-        SurvivorHooks survivors = mechanisms.isOn(Mechanism.SURVIVORS)
-                ? new SurvivorHooks(
-                        controller,
-                        core.replicator,
-                        new RocketMqSurvivorHost(
-                                controller, core.broker.log(), reports.queues, core.replicator::followsEndedPolls),
-                        core.table,
-                        saved)
-                : null;
-        core.replicator.resets().onReset((row, offsets) -> {
-            reports.lag.reset(row);
-            if (survivors != null) {
-                survivors.reset(row, offsets);
-            }
-        });
-        new RequestHooks(
-                        controller,
-                        core.replicator,
-                        reports.lag,
-                        reports.heartbeats,
-                        core.table,
-                        core.broker.consumers(),
-                        survivors)
-                .install(hooks);
-        new PullHook(core.replicator, core.broker.consumers(), core.broker.log(), reports.lag, survivors)
-                .install(controller, hooks);
-        RuntimeInfo.show(controller, hooks, () -> {
-            Map<String, String> fields = core.replicator.statusFields();
-            fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));
-            if (!core.watch.problem().isEmpty()) {
-                fields.put("tidemarkCause", "cannot use " + core.watch.problem());
-            }
-            return fields;
-        });
-        if (mode != Mode.OBSERVE) {
-            FollowerCopies.install(controller, core.broker.log(), hooks);
-        }
-        hooks.dispatchLast(core.broker.log().store, message -> hooks.guard.run("the role", core.replicator::checkRole));
-        core.table.announceSavesTo(core.replicator);
+        HookAssembly requests = new HookAssembly(core, reports);
+        requests.install();
         reports.start();
         // Last, because these threads make the core.broker's own services wait for them.
-        PluginThreads.start(
-                new ReplicatorThreads(core.replicator, logger),
-                survivors == null ? () -> {} : () -> hooks.guard.run("surviving consumers", survivors::tick),
-                reports.member,
-                hooks);
+        PluginThreads.start(new ReplicatorThreads(core.replicator, logger), requests::tick, reports.member, hooks);
         logger.info("installed for brokerName=" + core.brokerName + " observe=" + settings.observes + " strict="
                 + settings.strict + " version="
                 + Installation.class.getPackage().getImplementationVersion() + " mechanisms=" + mechanisms);
