@@ -35,7 +35,7 @@ final class HookAssembly {
     }
 
     void install() {
-        core.replicator.resets().onReset((row, offsets) -> {
+        core.replicator.events().resets().onReset((row, offsets) -> {
             reports.lag.reset(row);
             if (survivors != null) {
                 survivors.reset(row, offsets);

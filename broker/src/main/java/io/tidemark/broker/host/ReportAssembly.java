@@ -56,7 +56,7 @@ final class ReportAssembly {
                 core.table::rows,
                 core.table.changes(),
                 queues,
-                core.replicator.resets()::statuses,
+                core.replicator.events().resets()::statuses,
                 core.replicator::record,
                 System::nanoTime,
                 System::currentTimeMillis);

@@ -4,7 +4,6 @@ import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.journal.StandbyJournal;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
-import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.StoreRecord;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.master.MasterTerm;
@@ -14,19 +13,12 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Status;
-import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.slave.SlaveTerm;
-import io.tidemark.broker.sync.table.AdminChanges;
-import io.tidemark.broker.sync.table.CommitListener;
-import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.sync.term.Term;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Tidemark;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -38,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replicates one broker's offsets. It follows the broker's role and runs a {@link Term} for each role. It has no thread:
  * {@link ReplicatorThreads} calls {@link #tick}, {@link #step} with {@link #finish}, {@link #follow} and {@link #recordSaves} from one
- * thread each. The other methods are for the broker's threads, and do not wait for Tidemark.
+ * thread each. The other methods, and {@link BrokerEvents}, are for the broker's threads, and do not wait for Tidemark.
  *
  * <p>If a tick or a step fails, the broker serves and acknowledges offsets as a stock broker does, unless it is strict.
  */
@@ -60,6 +52,7 @@ public final class Replicator {
     private final InternalErrors errors;
     private final Mode mode;
     private final StandbyJournal journal;
+    private final BrokerEvents events;
     /** Terms that have been replaced and must still be finished. */
     private final Queue<Term> ended = new ConcurrentLinkedQueue<>();
 
@@ -104,110 +97,26 @@ public final class Replicator {
         this.reportedNanos = context.environment.nanos();
         this.journal = new StandbyJournal(context.store, context.environment, context.logger);
         this.term = new StartingTerm(context, journal.restore(), true);
+        this.events = new BrokerEvents(this, context, gate);
     }
 
-    /**
-     * Delays a request that depends on the broker's offsets, if they are still being loaded.
-     *
-     * @return false if the caller must serve the request now
-     */
-    public boolean delay(DelayedRequest request) {
-        return gate.delayUnlessOpen(request, context.environment.nanos());
+    public BrokerEvents events() {
+        return events;
     }
 
-    /** Begins a client's query of one position. */
-    public OffsetQuery query(String row, int queueId) {
-        return new OffsetQuery(context, gate, () -> term, !observes() && !hasFailed(), this::wakeStep, row, queueId);
-    }
-
-    /** Prepares a row for a POP request, which reads its offsets from the broker's table. */
-    public void beforePop(String row) {
-        context.store.avoided.popped(RowNames.topic(row), RowNames.group(row));
-        context.inbox.resets.pop(row);
-        if (!observes()) {
-            term.beforePop(row);
-        }
-    }
-
-    /** Must be called before a request commits or resets an offset. */
-    public void beforeChange(String row) {
-        term.beforeChange(row);
-    }
-
-    /**
-     * Reports a commit that the broker has put into its table.
-     *
-     * @param listener null for a oneway commit
-     */
-    public void committed(String row, int queueId, @Nullable CommitListener listener) {
-        term.committed(row, queueId);
-        context.store.avoided.committed(row, queueId);
-        context.store.touched.add(row, queueId);
-        if (listener != null && !RowNames.isStorable(row)) {
-            listener.notStorable();
-            return;
-        }
-        Status.State state = state();
-        // The consumers of an observing slave have started from its old copy, so their commits could undo a reset.
-        boolean unconfirmed = observes() && state == Status.State.SLAVE;
-        if (state != Status.State.DETACHED && state != Status.State.FENCED && !unconfirmed) {
-            context.inbox.commits.add(row, queueId, listener, context.environment.nanos());
-            if (listener != null) {
-                wakeStep();
-            }
-        } else if (listener != null) {
-            listener.notDurable("the broker's Tidemark plug-in is " + state);
-        }
-    }
-
-    /** Reports that a request has reset a row, or has moved one of its offsets back on purpose. */
-    public void reset(String row) {
-        context.store.touched.addRow(row);
-        term.reset(row);
-        context.inbox.retained.supersede(row::equals);
-        movedBack(row);
-    }
-
-    /** Reports that a commit has lowered an offset, as it does when a consumer carries out a reset. */
-    public void movedBack(String row) {
-        term.renewStamps(Stamps.bucketsOf(Collections.singleton(row)));
-        wakeStep();
+    Term term() {
+        return term;
     }
 
     /** A term that waits to retry keeps its pause. */
-    private void wakeStep() {
+    void wakeStep() {
         if (term.status.cause.isEmpty() && !stepFailed) {
             stepping.wake();
         }
     }
 
-    /** Reports that a request has deleted a topic, and its rows if it had any. Waits for the disk. */
-    public void deletedTopic(String topic) {
-        term.deletedTopic(topic);
-        context.store.record.recordTopicDeleted(context.store.log.writtenEnd());
-        context.inbox.retained.supersede(row -> RowNames.topic(row).equals(topic));
-        // Another broker may have rows of the topic that this one lacks, and their offsets would skip a new topic's
-        // messages.
-        term.renewStamps(bucket -> true);
-    }
-
-    /** Reports that a request has deleted a group's offsets, which were in these rows. */
-    public void deletedGroup(String group, Collection<String> rows) {
-        List<String> retained =
-                context.inbox.retained.supersede(row -> RowNames.group(row).equals(group));
-        term.renewStamps(Stamps.bucketsOf(rows).or(Stamps.bucketsOf(retained)));
-    }
-
     public PluginLog logger() {
         return context.logger;
-    }
-
-    public AdminChanges adminChanges() {
-        return context.inbox.adminChanges;
-    }
-
-    public Resets resets() {
-        return context.inbox.resets;
     }
 
     public boolean isStrict() {
@@ -300,7 +209,7 @@ public final class Replicator {
         return stopped;
     }
 
-    private Status.State state() {
+    Status.State state() {
         return hasFailed() ? Status.State.DETACHED : term.status.state;
     }
 

@@ -81,7 +81,10 @@ final class Clients {
             }
         };
         if (broker.plugin == null
-                || !broker.plugin.query(position.row(), position.queueId()).delay(request)) {
+                || !broker.plugin
+                        .events()
+                        .query(position.row(), position.queueId())
+                        .delay(request)) {
             return true;
         }
         broker.interfere("delays a query");
@@ -96,17 +99,17 @@ final class Clients {
         Replicator plugin = broker.plugin;
         boolean pops = position.group().equals(Position.POP);
         if (plugin != null && pops) {
-            plugin.beforePop(position.row());
+            plugin.events().beforePop(position.row());
         }
         Long served = plugin == null || pops
                 ? null
-                : plugin.query(position.row(), position.queueId()).offset();
+                : plugin.events().query(position.row(), position.queueId()).offset();
         if (served != null) {
             broker.interfere("serves another offset");
         }
         Client client = FakeConsumers.pushConsumer("consumer-" + ++consumers);
         if (plugin != null && !pops) {
-            startAtOffset(broker, plugin.resets(), client, position, served);
+            startAtOffset(broker, plugin.events().resets(), client, position, served);
         }
         Start start =
                 world.oracle.check(broker, position, served != null ? served : Tables.get(broker.tables.own, position));
@@ -120,12 +123,12 @@ final class Clients {
                 || (!pops && (commit == Commit.ONEWAY || commit == Commit.SYNCHRONOUS || before == end));
         if (plugin != null && !pops) {
             Sender sender = Sender.ofCommit(client, commit != Commit.SYNCHRONOUS, false);
-            if (!plugin.resets().commit(sender, position.row(), position.queueId(), end)) {
+            if (!plugin.events().resets().commit(sender, position.row(), position.queueId(), end)) {
                 throw start.violation(Violation.Kind.REPEATS, "commits " + end + ", which is dropped");
             }
         }
         if (plugin != null && hooked) {
-            plugin.beforeChange(position.row());
+            plugin.events().beforeChange(position.row());
         }
         Move move = world.oracle.committed(start, twinEnd);
         broker.tables.putOwn(position, end, broker.store);
@@ -133,14 +136,14 @@ final class Clients {
             return;
         }
         if (end < before && commit == Commit.SYNCHRONOUS) {
-            plugin.reset(position.row());
+            plugin.events().reset(position.row());
         } else if (end < before) {
-            plugin.movedBack(position.row());
+            plugin.events().movedBack(position.row());
         }
         if (commit == Commit.SYNCHRONOUS && !broker.observes) {
             awaitCommit(plugin, start, end, move);
         } else {
-            plugin.committed(position.row(), position.queueId(), null);
+            plugin.events().committed(position.row(), position.queueId(), null);
         }
     }
 
@@ -178,7 +181,7 @@ final class Clients {
         boolean healthy = protection.isHealthy(broker);
         List<String> errors = new ArrayList<>();
         List<Long> stored = new ArrayList<>();
-        plugin.committed(position.row(), position.queueId(), new CommitListener() {
+        plugin.events().committed(position.row(), position.queueId(), new CommitListener() {
             @Override
             public void durable() {
                 stored.add(world.tidemark.offset(position));
@@ -219,7 +222,7 @@ final class Clients {
     void reset(SimulatedBroker broker, String group, int percent) {
         String row = RowNames.of(Position.TOPIC, group);
         if (broker.plugin != null) {
-            broker.plugin.beforeChange(row);
+            broker.plugin.events().beforeChange(row);
         }
         int id = world.newId();
         Map<Integer, Long> before = copy(broker, row);
@@ -230,12 +233,13 @@ final class Clients {
             broker.tables.putOwn(position, offset, broker.store);
         }
         if (broker.plugin != null) {
-            try (AdminChanges.Request request = broker.plugin.adminChanges().begin(row::equals)) {
+            try (AdminChanges.Request request =
+                    broker.plugin.events().adminChanges().begin(row::equals)) {
                 AdminCommand command = command(AdminCommand.Kind.RESET, id);
-                broker.plugin.resets().adopt(command, row, before, copy(broker, row));
+                broker.plugin.events().resets().adopt(command, row, before, copy(broker, row));
                 request.set(command, row, before, copy(broker, row));
             }
-            broker.plugin.reset(row);
+            broker.plugin.events().reset(row);
         }
     }
 
@@ -248,11 +252,12 @@ final class Clients {
         }
         broker.tables.own.remove(row);
         if (broker.plugin != null) {
-            try (AdminChanges.Request request = broker.plugin.adminChanges().begin(row::equals)) {
+            try (AdminChanges.Request request =
+                    broker.plugin.events().adminChanges().begin(row::equals)) {
                 request.replaced(command(AdminCommand.Kind.DELETE, id), row, before, Map.of());
-                broker.plugin.resets().cancel(row);
+                broker.plugin.events().resets().cancel(row);
             }
-            broker.plugin.deletedGroup(group, List.of(row));
+            broker.plugin.events().deletedGroup(group, List.of(row));
         }
     }
 
@@ -297,8 +302,8 @@ final class Clients {
 
         world.oracle.stock.findStrays(broker);
         if (broker.plugin != null) {
-            rows.forEach(broker.plugin.resets()::cancel);
-            broker.plugin.deletedTopic(Position.TOPIC);
+            rows.forEach(broker.plugin.events().resets()::cancel);
+            broker.plugin.events().deletedTopic(Position.TOPIC);
         }
     }
 }

@@ -45,10 +45,10 @@ record ConsumerRequests(SimulatedBroker broker) {
     }
 
     void query(Client client, Position position, LongConsumer response) {
-        OffsetQuery query = plugin().query(position.row(), position.queueId());
+        OffsetQuery query = plugin().events().query(position.row(), position.queueId());
         Runnable serve = () -> {
             Long served = query.offset();
-            plugin().resets().query(Sender.ofQuery(client), position.row(), position.queueId(), served);
+            plugin().events().resets().query(Sender.ofQuery(client), position.row(), position.queueId(), served);
             response.accept(served != null ? served : stored(position));
         };
         if (!query.delay(delayed(serve))) {
@@ -72,7 +72,7 @@ record ConsumerRequests(SimulatedBroker broker) {
 
     /** @param isLite whether the pull has its own subscription, so that it needs no heartbeat */
     Pulled pull(Sender sender, boolean isLite, Position position, long offset, long commit) {
-        Resets resets = plugin().resets();
+        Resets resets = plugin().events().resets();
         long target = resets.pull(sender, position.row(), position.queueId(), offset, BATCH);
         boolean commits = commit != NO_COMMIT && resets.commit(sender, position.row(), position.queueId(), commit);
         if (target != Resets.SERVE) {
@@ -106,29 +106,31 @@ record ConsumerRequests(SimulatedBroker broker) {
     void commit(Client client, Position position, long offset, boolean isOneway) {
         Replicator plugin = plugin();
         String row = position.row();
-        if (!plugin.resets().commit(Sender.ofCommit(client, isOneway, false), row, position.queueId(), offset)) {
+        if (!plugin.events()
+                .resets()
+                .commit(Sender.ofCommit(client, isOneway, false), row, position.queueId(), offset)) {
             return;
         }
-        plugin.beforeChange(row);
+        plugin.events().beforeChange(row);
         long before = stored(position);
         if (!broker.consumers.usesServerSide || !broker.consumers.isAssigned(row, position.queueId())) {
             broker.tables.putOwn(position, offset, broker.store);
         }
         if (stored(position) < before) {
-            plugin.movedBack(row);
+            plugin.events().movedBack(row);
         }
-        plugin.committed(row, position.queueId(), null);
+        plugin.events().committed(row, position.queueId(), null);
     }
 
     /** Passes the offset at which a POP starts, and commits the messages that it returns. */
     void pop(Position position, LongConsumer start) {
         Runnable serve = () -> {
-            plugin().beforePop(position.row());
+            plugin().events().beforePop(position.row());
             long offset = Objects.requireNonNullElse(broker.consumers.take(position), stored(position));
             broker.tables.putOwn(position, Math.max(offset, Math.min(end(position), offset + 1)), broker.store);
             start.accept(offset);
         };
-        if (!plugin().delay(delayed(serve))) {
+        if (!plugin().events().delay(delayed(serve))) {
             serve.run();
         }
     }
@@ -136,7 +138,7 @@ record ConsumerRequests(SimulatedBroker broker) {
     /** Resets a running group as {@code mqadmin resetOffsetByTime} does. */
     void resetByTool(String row, Map<Integer, Long> targets, int id) {
         Replicator plugin = plugin();
-        plugin.beforeChange(row);
+        plugin.events().beforeChange(row);
         Map<Integer, Long> before = Map.copyOf(broker.tables.own.getOrDefault(row, Map.of()));
         if (broker.consumers.usesServerSide) {
             broker.consumers.assign(row, targets);
@@ -144,10 +146,10 @@ record ConsumerRequests(SimulatedBroker broker) {
             broker.consumers.registered.forEach(client -> broker.consumers.sendReset(client, row, targets));
         }
         AdminCommand command = new AdminCommand(AdminCommand.Kind.RESET, "192.0.2.1", "simulated", id);
-        try (AdminChanges.Request request = plugin.adminChanges().begin(row::equals)) {
-            plugin.resets().adopt(command, row, before, targets);
+        try (AdminChanges.Request request = plugin.events().adminChanges().begin(row::equals)) {
+            plugin.events().resets().adopt(command, row, before, targets);
             request.set(command, row, before, targets);
         }
-        plugin.reset(row);
+        plugin.events().reset(row);
     }
 }

@@ -164,7 +164,7 @@ final class ResetSimulation {
         for (SimulatedBroker broker : world.brokers()) {
             broker.consumers.usesServerSide = setup.release() == ResetSetup.Release.SERVER_SIDE;
             broker.consumers.canAssign = setup.release() != ResetSetup.Release.V4_9;
-            var early = Objects.requireNonNull(broker.plugin).resets().early;
+            var early = Objects.requireNonNull(broker.plugin).events().resets().early;
             if (setup.bug() == ResetSetup.Bug.EARLY_COMMIT_COUNTS && broker.isMaster()) {
                 early.stop();
             } else if (setup.bug() == ResetSetup.Bug.SLAVE_KEEPS_HOLD) {

@@ -57,7 +57,7 @@ class SharedStampsTest {
         Simulation simulation = new Simulation(Setup.PLAIN.with(Setup.Replication.CONTROLLER), null);
         simulation.play(List.of(PRODUCE.with(100), CONSUME.with(80), PASS.with(55), TIDEMARK_DOWN.with(0)));
         SimulatedBroker first = Objects.requireNonNull(simulation.world.masterHost.broker);
-        Objects.requireNonNull(first.plugin).reset(otherRow);
+        Objects.requireNonNull(first.plugin).events().reset(otherRow);
         simulation.play(List.of(PASS.with(55), CRASH.with(0), TIDEMARK_UP.with(0), PASS.with(50), PROMOTE.with(0)));
         simulation.play(List.of(PASS.with(30), CONSUME.with(20), PASS.with(10), CRASH.with(0)));
         simulation.play(List.of(PROMOTE.with(0), CONSUME.with(0)));

@@ -202,7 +202,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
             nextStepMillis = runThread(plugin::step, nextStepMillis);
             plugin.recordSaves();
             if (world.setup.bug() == Setup.Bug.CLAMP_SAVED && isMaster()) {
-                Position.GROUPS.forEach(group -> plugin.beforePop(RowNames.of(Position.TOPIC, group)));
+                Position.GROUPS.forEach(group -> plugin.events().beforePop(RowNames.of(Position.TOPIC, group)));
             }
         }
     }

@@ -48,7 +48,7 @@ final class SimulatedConsumers extends FakeConsumers {
         if (bug == Setup.Bug.RESET_DROPPED || bug == Setup.Bug.RESET_MISPLACED) {
             offsets.forEach((queueId, offset) -> {
                 Position position = Position.of(row, queueId);
-                Objects.requireNonNull(broker.plugin).resets().cancel(row, queueId);
+                Objects.requireNonNull(broker.plugin).events().resets().cancel(row, queueId);
                 long wrong = bug == Setup.Bug.RESET_DROPPED ? replaced.getOrDefault(position, offset) : offset / 2;
                 broker.tables.putOwn(position, wrong, broker.store);
             });

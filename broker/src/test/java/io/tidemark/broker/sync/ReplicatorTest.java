@@ -41,7 +41,7 @@ class ReplicatorTest {
 
     /** Sends a query, and returns "served" with the offset that it got, or "rejected". */
     private CompletableFuture<String> query(Replicator replicator) {
-        return pass(replicator.query(ROW, 0));
+        return pass(replicator.events().query(ROW, 0));
     }
 
     private CompletableFuture<String> pass(OffsetQuery query) {
@@ -144,7 +144,7 @@ class ReplicatorTest {
         assertThat(query(replicator).join()).isEqualTo("rejected");
         awaitState(replicator, "DETACHED");
         CommitResult result = new CommitResult();
-        replicator.committed(ROW, 0, result);
+        replicator.events().committed(ROW, 0, result);
         assertThat(result.text).contains("DETACHED");
 
         tidemark.down = false;
@@ -201,7 +201,7 @@ class ReplicatorTest {
         broker.role = Role.SLAVE;
         replicator.tick();
         tidemark.set(ROW, 0, 80);
-        OffsetQuery query = replicator.query(ROW, 0);
+        OffsetQuery query = replicator.events().query(ROW, 0);
         if (hasPassed) {
             stepUntil(replicator, pass(query)::isDone);
         }
@@ -267,7 +267,7 @@ class ReplicatorTest {
         awaitState(replicator, onSlave ? "SLAVE" : "DETACHED");
         CommitResult result = new CommitResult();
 
-        replicator.committed("orders@billing.v2", 0, result);
+        replicator.events().committed("orders@billing.v2", 0, result);
 
         assertThat(result.text).isEqualTo("not storable");
     }
@@ -310,7 +310,7 @@ class ReplicatorTest {
         tidemark.down = true;
         Replicator replicator = start(50, false);
         awaitState(replicator, "DETACHED");
-        assertThat(replicator.query(ROW, 0).offset()).isNull();
+        assertThat(replicator.events().query(ROW, 0).offset()).isNull();
 
         tidemark.down = false;
 

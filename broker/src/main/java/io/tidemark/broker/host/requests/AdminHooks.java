@@ -47,7 +47,7 @@ final class AdminHooks {
         this.replicator = replicator;
         this.offsets = offsets;
         this.consumers = consumers;
-        this.resets = replicator.resets();
+        this.resets = replicator.events().resets();
         this.commits = new AdminCommits(offsets::rows, consumers.pulls::of);
     }
 
@@ -94,7 +94,7 @@ final class AdminHooks {
         long offset = exchange.number("commitOffset");
         AdminCommand command = own != null ? own : resets.carriedOutBy(row, queueId, before, offset);
         try (AdminChanges.Request request =
-                command == null ? null : replicator.adminChanges().begin(row::equals)) {
+                command == null ? null : replicator.events().adminChanges().begin(row::equals)) {
             RemotingCommand response = exchange.process();
             // While a server-side reset is pending, the broker ignores commits, and says so only in the remark.
             if (response == null || !Exchange.succeeded(response) || response.getRemark() != null) {
@@ -122,8 +122,8 @@ final class AdminHooks {
         session.end();
         // RocketMQ leaves a client-side reset to the consumers' commits, and so does an observer.
         boolean movesTable = consumers.usesServerSide() || !replicator.observes();
-        replicator.beforeChange(row);
-        try (AdminChanges.Request request = replicator.adminChanges().begin(row::equals)) {
+        replicator.events().beforeChange(row);
+        try (AdminChanges.Request request = replicator.events().adminChanges().begin(row::equals)) {
             Map<Integer, Long> before = copy(row);
             RemotingCommand response = exchange.process();
             Map<Integer, Long> targets =
@@ -138,7 +138,7 @@ final class AdminHooks {
             resets.adopt(command, row, before, targets);
             request.set(command, row, before, moved);
             if (Exchange.succeeded(response) && offsets.rows().containsKey(row)) {
-                replicator.reset(row);
+                replicator.events().reset(row);
             }
             return response;
         }
@@ -162,8 +162,8 @@ final class AdminHooks {
         Predicate<String> selected = row -> RowNames.group(row).equals(group)
                 && (topic.isEmpty() || RowNames.topic(row).equals(topic));
         AdminSession session = session(exchange);
-        replicator.beforeChange(RowNames.of(topic, group));
-        try (AdminChanges.Request request = replicator.adminChanges().begin(selected)) {
+        replicator.events().beforeChange(RowNames.of(topic, group));
+        try (AdminChanges.Request request = replicator.events().adminChanges().begin(selected)) {
             Map<String, Map<Integer, Long>> before = copy(selected);
             Set<Object> old = Collections.newSetFromMap(new IdentityHashMap<>());
             before.keySet().forEach(row -> old.add(offsets.rows().get(row)));
@@ -176,7 +176,7 @@ final class AdminHooks {
                         request.replaced(command, row, before.getOrDefault(row, emptyMap()), after);
                         resets.cancel(row);
                     }
-                    replicator.reset(row);
+                    replicator.events().reset(row);
                 });
             }
             return response;
@@ -194,7 +194,7 @@ final class AdminHooks {
             Set<String> deleted = new HashSet<>(rowsByGroup.getOrDefault(group, Collections.emptyList()));
             deleted.removeIf(offsets.rows()::containsKey);
             if (!deleted.isEmpty() || (Exchange.succeeded(response) && groups.cleansOffsets)) {
-                replicator.deletedGroup(group, deleted);
+                replicator.events().deletedGroup(group, deleted);
             }
         }
         return response;
@@ -223,7 +223,7 @@ final class AdminHooks {
                     }
                     return stock;
                 });
-        deleted.forEach(replicator::deletedTopic);
+        deleted.forEach(replicator.events()::deletedTopic);
         return response;
     }
 
@@ -239,7 +239,7 @@ final class AdminHooks {
             Predicate<String> affected,
             Exchange.Handler handler)
             throws Exception {
-        try (AdminChanges.Request request = replicator.adminChanges().begin(affected)) {
+        try (AdminChanges.Request request = replicator.events().adminChanges().begin(affected)) {
             Map<String, Map<Integer, Long>> deleted = copy(affected);
             RemotingCommand response = handler.handle(exchange);
             deleted.keySet().removeIf(offsets.rows()::containsKey);

@@ -41,7 +41,7 @@ public final class PullHook {
             LagTracker lag,
             @Nullable SurvivorHooks survivors) {
         this.replicator = replicator;
-        this.resets = replicator.resets();
+        this.resets = replicator.events().resets();
         this.consumers = consumers;
         this.log = log;
         this.lag = lag;

@@ -58,7 +58,7 @@ public final class RequestHooks {
         this.heartbeats = heartbeats;
         this.offsets = offsets;
         this.consumers = consumers;
-        this.resets = replicator.resets();
+        this.resets = replicator.events().resets();
         this.survivors = survivors;
         this.usesDledger = RocketMqLog.usesDledger(controller);
         this.admin = new AdminHooks(controller, replicator, offsets, consumers);
@@ -113,7 +113,7 @@ public final class RequestHooks {
         if (survivors != null) {
             survivors.queried(exchange);
         }
-        OffsetQuery query = replicator.query(row, exchange.queueId());
+        OffsetQuery query = replicator.events().query(row, exchange.queueId());
         Exchange.Handler serve = same -> {
             Long offset = query.offset();
             resets.query(sender, row, exchange.queueId(), offset);
@@ -152,7 +152,7 @@ public final class RequestHooks {
             if (rejectsPops()) {
                 return notMaster();
             }
-            replicator.beforePop(row);
+            replicator.events().beforePop(row);
             RemotingCommand response = exchange.process();
             // After the processing, because a group's first POP creates its row.
             lag.popped(row, client(exchange).isRegistered() ? null : exchange.connection.channel()::isActive);
@@ -161,7 +161,7 @@ public final class RequestHooks {
         };
         Exchange.Handler reject =
                 same -> RemotingCommand.createResponseCommand(Exchange.SYSTEM_ERROR, OffsetResponses.NOT_LOADED);
-        return replicator.delay(exchange.delayed(serve, reject)) ? null : serve.handle(exchange);
+        return replicator.events().delay(exchange.delayed(serve, reject)) ? null : serve.handle(exchange);
     }
 
     private static RemotingCommand notMaster() {
@@ -201,7 +201,7 @@ public final class RequestHooks {
             sawCommit(exchange, row, queueId);
             return isOneway ? null : OffsetResponses.ignored();
         }
-        replicator.beforeChange(row);
+        replicator.events().beforeChange(row);
         long before = Rows.offset(offsets.rows(), row, queueId);
         RemotingCommand response = admin.commit(exchange, sender, row, before, command);
         if (!Exchange.succeeded(response)) {
@@ -215,20 +215,20 @@ public final class RequestHooks {
         boolean movedBack = Rows.offset(offsets.rows(), row, queueId) < before;
         if (isOneway) {
             if (movedBack) {
-                replicator.movedBack(row);
+                replicator.events().movedBack(row);
             }
-            replicator.committed(row, queueId, null);
+            replicator.events().committed(row, queueId, null);
             return response;
         }
         boolean byAdmin = sender.kind == Sender.Kind.TOOL && (movedBack || admin.isInCommand(exchange));
         if (movedBack || byAdmin) {
-            replicator.reset(row);
+            replicator.events().reset(row);
         }
         if (replicator.observes()) {
-            replicator.committed(row, queueId, null);
+            replicator.events().committed(row, queueId, null);
             return response;
         }
-        replicator.committed(row, queueId, new CommitListener() {
+        replicator.events().committed(row, queueId, new CommitListener() {
             @Override
             public void durable() {
                 exchange.respond(response);
