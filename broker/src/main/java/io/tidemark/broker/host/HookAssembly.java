@@ -62,7 +62,7 @@ final class HookAssembly {
     }
 
     private Map<String, String> statusFields() {
-        Map<String, String> fields = core.replicator.statusFields();
+        Map<String, String> fields = core.replicator.status().fields();
         fields.put("tidemarkSkipsAvoided", Long.toString(saved.total()));
         if (!core.watch.problem().isEmpty()) {
             fields.put("tidemarkCause", "cannot use " + core.watch.problem());

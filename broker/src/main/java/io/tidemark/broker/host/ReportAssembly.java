@@ -64,7 +64,7 @@ final class ReportAssembly {
 
     private static Forecast forecast(CoreAssembly core) {
         Forecast forecast =
-                core.watch.amend(core.replicator.forecast(), core.connections, core.guard.roundTripMillis());
+                core.watch.amend(core.replicator.status().forecast(), core.connections, core.guard.roundTripMillis());
         return core.mechanisms.amend(core.dledger == null ? forecast : core.dledger.amend(forecast));
     }
 

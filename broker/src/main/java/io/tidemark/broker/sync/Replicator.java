@@ -1,7 +1,5 @@
 package io.tidemark.broker.sync;
 
-import io.tidemark.broker.sync.forecast.Rehearsal;
-import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.journal.StandbyJournal;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.StoreRecord;
@@ -17,7 +15,6 @@ import io.tidemark.broker.sync.slave.SlaveTerm;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.sync.term.Term;
-import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Tidemark;
 import java.util.Map;
 import java.util.Queue;
@@ -39,8 +36,6 @@ public final class Replicator {
     private static final long RETRY_MILLIS = 5_000;
     private static final long MARK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
-
     final Sleeper ticking = new Sleeper();
     final Sleeper stepping = new Sleeper();
     final Sleeper following = new Sleeper();
@@ -53,6 +48,7 @@ public final class Replicator {
     private final Mode mode;
     private final StandbyJournal journal;
     private final BrokerEvents events;
+    private final StatusWriter status;
     /** Terms that have been replaced and must still be finished. */
     private final Queue<Term> ended = new ConcurrentLinkedQueue<>();
 
@@ -77,10 +73,6 @@ public final class Replicator {
 
     private long markedNanos;
 
-    private long reportedNanos;
-    private boolean reportedCause;
-    private Status.State reported = Status.State.LOADING;
-
     /** Must be called after the broker has loaded its offsets, and before it starts. */
     public Replicator(
             Broker broker,
@@ -94,7 +86,7 @@ public final class Replicator {
         this.errors = new InternalErrors(context);
         this.attachWait = new AttachWait(context, isStrict());
         this.gate = attachWait.gate;
-        this.reportedNanos = context.environment.nanos();
+        this.status = new StatusWriter(this, context, errors);
         this.journal = new StandbyJournal(context.store, context.environment, context.logger);
         this.term = new StartingTerm(context, journal.restore(), true);
         this.events = new BrokerEvents(this, context, gate);
@@ -102,6 +94,14 @@ public final class Replicator {
 
     public BrokerEvents events() {
         return events;
+    }
+
+    public StatusWriter status() {
+        return status;
+    }
+
+    Role role() {
+        return role;
     }
 
     Term term() {
@@ -146,53 +146,6 @@ public final class Replicator {
     /** Logs an event, and schedules it for Tidemark's history. */
     public void record(String kind, String text) {
         context.notices.record(kind, text);
-    }
-
-    /** Returns the plug-in's state as names and values. */
-    public Map<String, String> statusFields() {
-        Map<String, String> fields = loggedFields();
-        fields.put("tidemarkCause", cause().isEmpty() ? "none" : cause());
-        return fields;
-    }
-
-    private Map<String, String> loggedFields() {
-        Map<String, String> fields = term.status.fields(state(), context.environment.nanos());
-        fields.put("tidemarkMode", observes() ? "observe" : "full");
-        fields.put("tidemarkNotice", context.notices.latest());
-        return fields;
-    }
-
-    private String cause() {
-        return hasFailed()
-                ? "internal error"
-                : term.status.cause.isEmpty() ? term.status.standbyFailure : term.status.cause;
-    }
-
-    /** Predicts this broker's next promotion or restart. Compares the whole table, so it is not for the broker's threads. */
-    public Forecast forecast() {
-        Term current;
-        Role itsRole;
-        synchronized (this) {
-            current = term;
-            itsRole = role;
-        }
-        Rehearsal rehearsal = new Rehearsal(context.store.broker, term.status.skippedGroups);
-        String failedHooks = errors.failedHooks();
-        if (hasFailed() || errors.linkFailed || !failedHooks.isEmpty()) {
-            rehearsal.add(Risk.FAILED, failedHooks);
-        } else if (context.store.record.isFailing()) {
-            rehearsal.add(Risk.UNRECORDED_SAVES);
-        }
-        if (stopped) {
-            rehearsal.add(Risk.STARTING);
-        } else {
-            current.rehearse(rehearsal);
-        }
-        if (observes()) {
-            // Last, so that it is the cause only if the full mode would protect.
-            rehearsal.add(Risk.OBSERVING);
-        }
-        return rehearsal.forecast(itsRole, token());
     }
 
     /** Returns the token of the claim that this broker holds as master, or 0. */
@@ -263,15 +216,7 @@ public final class Replicator {
         if (avoided != null) {
             record("resumed", avoided);
         }
-        // A slave has the same state with and without Tidemark.
-        boolean contactChanged = state == Status.State.SLAVE
-                && cause().isEmpty() == reportedCause
-                && nanos - reportedNanos >= MARK_NANOS;
-        if (state != reported || contactChanged || nanos - reportedNanos >= REPORT_NANOS) {
-            reported = state;
-            reportedNanos = nanos;
-            report();
-        }
+        status.logIfDue(state, nanos);
     }
 
     private void changeRole(Role now) {
@@ -334,20 +279,6 @@ public final class Replicator {
             if (standby != null) {
                 standby.copied();
             }
-        }
-    }
-
-    private void report() {
-        StringBuilder line = new StringBuilder();
-        loggedFields()
-                .forEach((name, value) ->
-                        line.append(name).append('=').append(value).append(' '));
-        String cause = cause();
-        reportedCause = !cause.isEmpty();
-        if (cause.isEmpty()) {
-            context.logger.info(line.toString().trim());
-        } else {
-            context.logger.warn(line + "cause: " + cause);
         }
     }
 

@@ -61,7 +61,7 @@ class ForecastTest {
     }
 
     private String forecast(Event.Target target) {
-        Forecast forecast = plugin(target).forecast();
+        Forecast forecast = plugin(target).status().forecast();
         RepeatCount repeats = forecast.repeats;
         return "%s/%s %d:%d"
                 .formatted(
@@ -107,7 +107,7 @@ class ForecastTest {
         consumeOn(Setup.PLAIN);
         play(PRODUCE_DELAYED.with(7), PASS.with(15));
         assertThat(forecast(MASTER)).isEqualTo("PROTECTED/ 127:0");
-        assertThat(plugin(MASTER).forecast().repeats)
+        assertThat(plugin(MASTER).status().forecast().repeats)
                 .extracting("runningWithout")
                 .isEqualTo(7L);
         play(CRASH.on(MASTER), NEW_ADDRESS.on(MASTER), WAIT, START.on(MASTER), WAIT);
@@ -126,7 +126,7 @@ class ForecastTest {
         consumeOn(CONTROLLER.withoutCopies());
         play(SET_LINK.with(1), PRODUCE.with(5), CONSUME.with(0), WAIT);
         assertThat(forecast(SLAVE)).isEqualTo("UNPROTECTED/lagging 200:40");
-        assertThat(plugin(SLAVE).forecast().behindMillis).isBetween(3_000L, 5_500L);
+        assertThat(plugin(SLAVE).status().forecast().behindMillis).isBetween(3_000L, 5_500L);
         play(SET_LINK.with(0), SEND);
         assertThat(forecast(SLAVE)).isEqualTo("PROTECTED/ 210:0");
     }
@@ -135,10 +135,10 @@ class ForecastTest {
     void aSlaveThatCannotReachTidemarkWarnsAtOnceAndShowsTheCause() {
         List<String> trace = new ArrayList<>();
         simulation = new Simulation(CONTROLLER, trace);
-        assertThat(plugin(SLAVE).statusFields()).containsEntry("tidemarkCause", "none");
+        assertThat(plugin(SLAVE).status().fields()).containsEntry("tidemarkCause", "none");
         play(CUT_OFF.on(SLAVE), PASS.with(12));
         assertThat(trace).anyMatch(line -> line.matches(".* b: WARN .*cause: timed out"));
-        assertThat(plugin(SLAVE).statusFields()).containsEntry("tidemarkCause", "timed out");
+        assertThat(plugin(SLAVE).status().fields()).containsEntry("tidemarkCause", "timed out");
         play(WAIT);
         assertThat(forecast(SLAVE)).startsWith("UNPROTECTED/unreachable");
     }

@@ -101,7 +101,7 @@ final class Pledges {
         if (member == null || member.plugin == null || !world.oracle.protection.isInContact(member)) {
             return Optional.empty();
         }
-        Forecast own = member.plugin.forecast();
+        Forecast own = member.plugin.status().forecast();
         boolean lies = world.setup.bug() == Setup.Bug.RISK_IGNORED;
         MemberReport.Forecast forecast = new MemberReport.Forecast(
                 lies ? Verdict.PROTECTED : Verdict.valueOf(own.outcome.name()),

@@ -68,7 +68,7 @@ class ReplicatorTest {
     }
 
     private static void awaitState(Replicator replicator, String state) {
-        await().untilAsserted(() -> assertThat(replicator.statusFields()).containsEntry("tidemarkState", state));
+        await().untilAsserted(() -> assertThat(replicator.status().fields()).containsEntry("tidemarkState", state));
     }
 
     @AfterEach
@@ -187,7 +187,7 @@ class ReplicatorTest {
         awaitState(replicator, "SLAVE");
         broker.role = Role.master(3);
         awaitState(replicator, "ATTACHED");
-        assertThat(replicator.statusFields()).containsEntry("tidemarkEpoch", "3");
+        assertThat(replicator.status().fields()).containsEntry("tidemarkEpoch", "3");
     }
 
     @ParameterizedTest
@@ -294,7 +294,7 @@ class ReplicatorTest {
         await().until(() -> tidemark.offset(ROW, 0) == 100);
         FakeBroker oldMaster = broker.replica();
         broker.role = Role.master(2);
-        await().until(() -> "2".equals(replicator.statusFields().get("tidemarkEpoch")));
+        await().until(() -> "2".equals(replicator.status().fields().get("tidemarkEpoch")));
         broker.commit(ROW, 0, 500);
         await().until(() -> tidemark.offset(ROW, 0) == 500);
 

@@ -23,7 +23,7 @@ class SleepingTest extends TermFixture {
         broker.role = Role.master(1);
         replicator.checkRole();
 
-        assertThat(replicator.statusFields()).containsEntry("tidemarkState", "LOADING");
+        assertThat(replicator.status().fields()).containsEntry("tidemarkState", "LOADING");
         assertThat(replicator.tick()).isLessThan(Term.IDLE_MILLIS);
     }
 
