@@ -115,7 +115,7 @@ public final class Installation {
         HookAssembly requests = new HookAssembly(core, reports);
         requests.install();
         reports.start();
-        // Last, because these threads make the core.broker's own services wait for them.
+        // Last, because these threads make the broker's own services wait for them.
         PluginThreads.start(new ReplicatorThreads(core.replicator, logger), requests::tick, reports.member, hooks);
         logger.info("installed for brokerName=" + core.brokerName + " observe=" + settings.observes + " strict="
                 + settings.strict + " version="

@@ -121,6 +121,7 @@ public class InstallationTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest(name = "DLedger: {0}")
     @ValueSource(booleans = {false, true})
     void aFailureAtAnyStepLeavesNoHook(boolean dledger) throws Exception {
@@ -139,7 +140,10 @@ public class InstallationTest {
                 assertThat(log).as("%s", step).anyMatch(line -> line.contains(STOCK));
                 broker.removeStatusField();
                 assertThat(broker.hooks(plugin)).as("%s", step).isEmpty();
-                await(step.toString()).pollDelay(Duration.ZERO).until(() -> threads.containsAll(pluginThreads()));
+                await(step.toString())
+                        .pollDelay(Duration.ZERO)
+                        .pollInterval(Duration.ofMillis(5))
+                        .until(() -> threads.containsAll(pluginThreads()));
             }
             assertThat(failed).hasSizeGreaterThan(100);
             assertThat(broker.hooks(plugin)).hasSizeGreaterThan(30);
