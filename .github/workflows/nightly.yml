@@ -101,7 +101,7 @@ jobs:
         timeout-minutes: 10
         run: |
           docker compose --profile rocketmq up --build --detach
-          until docker compose exec -T n1 tidemark brokers list | grep -E '^broker-a .*\battached\b'; do sleep 1; done
+          until docker compose exec -T n1 tidemark brokers check broker-a; do sleep 1; done
       - if: failure()
         run: docker compose --profile rocketmq logs --no-color
 
