@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.operations;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 

@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.operations;
 
 import io.tidemark.core.tls.IdentityFiles;
 import io.tidemark.failover.cluster.EndedProgram;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The command line asks a broker whose certificates are made as in RocketMQ's guide: only a CN, and keys encrypted with RC4. */
-final class BrokerTls implements Scenario {
+public final class BrokerTls implements Scenario {
 
     @Override
     public String name() {

@@ -1,12 +1,13 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.restarts;
 
-import static io.tidemark.scenarios.catalog.IdleGroup.allAt;
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
+import static io.tidemark.scenarios.run.IdleGroup.allAt;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Tidemark loses its leader, and then all nodes for a minute. Both brokers are killed and restarted in that minute. */
-final class TidemarkOutage implements Scenario {
+public final class TidemarkOutage implements Scenario {
 
     private static final Duration OUTAGE = Duration.ofMinutes(1);
 

@@ -1,12 +1,13 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.operations;
 
-import static io.tidemark.scenarios.catalog.IdleGroup.allAt;
+import static io.tidemark.scenarios.run.IdleGroup.allAt;
 import static java.util.stream.Collectors.toSet;
 
 import io.tidemark.client.GroupClone;
 import io.tidemark.client.OffsetSelection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Tidemark;

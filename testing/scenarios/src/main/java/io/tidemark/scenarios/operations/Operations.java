@@ -1,9 +1,10 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.operations;
 
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.rocketmq.Platform;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The life of the plug-in in one broker: without settings, first start, daily operations, removal and return. */
-record Operations(Platform platform) implements Scenario {
+public record Operations(Platform platform) implements Scenario {
 
     private static final int MESSAGES = 200;
 

@@ -1,9 +1,10 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.restarts;
 
 import io.tidemark.scenarios.lag.OperatorTools;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
@@ -20,7 +21,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** A broker crashes in observe mode, then in full mode, and then once more to return to observe mode. */
-record Observe() implements Scenario {
+public record Observe() implements Scenario {
 
     private static final String MODE = "tidemarkMode";
     private static final Pattern SAVED = Pattern.compile("would have saved (\\d+) repeated messages for");

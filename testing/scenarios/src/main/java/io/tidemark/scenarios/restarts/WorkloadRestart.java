@@ -1,8 +1,9 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.restarts;
 
 import io.tidemark.client.GroupSummary;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.rocketmq.Platform;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
@@ -20,10 +21,10 @@ import org.apache.rocketmq.common.MixAll;
  * @param messages the workload in words
  * @param factor the target: stock has at least this many times the duplicates of the plug-in
  */
-record WorkloadRestart(String name, String messages, Platform platform, Workload workload, int factor)
+public record WorkloadRestart(String name, String messages, Platform platform, Workload workload, int factor)
         implements Scenario {
 
-    static List<Scenario> all() {
+    public static List<Scenario> all() {
         return List.of(
                 delayed(Platform.V4_9),
                 delayed(Platform.V5_5),

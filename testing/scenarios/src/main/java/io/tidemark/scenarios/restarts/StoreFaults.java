@@ -1,11 +1,12 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.restarts;
 
-import static io.tidemark.scenarios.catalog.IdleGroup.allAt;
+import static io.tidemark.scenarios.run.IdleGroup.allAt;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
@@ -25,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Three accidents with a broker's store: a lost offset file, a re-created topic, and a second broker on the store. */
-final class StoreFaults implements Scenario {
+public final class StoreFaults implements Scenario {
 
     private record Tallies(Tally lostFile, Tally recreatedTopic) {}
 

@@ -1,6 +1,6 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.operations;
 
-import static io.tidemark.scenarios.catalog.IdleGroup.allAt;
+import static io.tidemark.scenarios.run.IdleGroup.allAt;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,6 +14,7 @@ import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
@@ -27,7 +28,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /** The requests with which RocketMQ 5.5.1 deletes lists of groups and topics. */
-record BatchDeletes() implements Scenario {
+public record BatchDeletes() implements Scenario {
 
     private static final int OFFSET = 2;
 

@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.restarts;
 
 import io.tidemark.scenarios.clients.WithholdingKills;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -16,7 +16,7 @@ import java.util.Locale;
  * A broker and a consumer that uses POP are killed while messages are unacknowledged. The group's offsets have passed
  * those messages, so only the broker's checkpoints can bring them back.
  */
-record Redelivery(Protocol protocol) implements Scenario {
+public record Redelivery(Protocol protocol) implements Scenario {
 
     @Override
     public String name() {

@@ -1,9 +1,10 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.operations;
 
-import static io.tidemark.scenarios.catalog.IdleGroup.allAt;
+import static io.tidemark.scenarios.run.IdleGroup.allAt;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
 import io.tidemark.scenarios.rocketmq.Remoting;
+import io.tidemark.scenarios.run.IdleGroup;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

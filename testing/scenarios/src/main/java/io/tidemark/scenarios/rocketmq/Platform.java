@@ -1,11 +1,9 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.rocketmq;
 
-import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import java.io.IOException;
 
 /** A RocketMQ release, with the Java on which the single-broker scenarios run it. */
-enum Platform {
+public enum Platform {
     V4_9(Distribution.V4_9, 8),
     V5_1(Distribution.V5_1, 8),
     V5_3(Distribution.V5_3, 11),
@@ -20,15 +18,15 @@ enum Platform {
         this.javaMajor = javaMajor;
     }
 
-    Distribution release() {
+    public Distribution release() {
         return release;
     }
 
-    JavaRuntime java() throws IOException {
+    public JavaRuntime java() throws IOException {
         return this == V5_5 || this == V5_5_1 ? JavaRuntime.current() : JavaRuntime.find(javaMajor);
     }
 
-    String label() {
+    public String label() {
         return release.version() + " on Java " + javaMajor;
     }
 }

@@ -1,8 +1,9 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.restarts;
 
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.rocketmq.Platform;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
@@ -11,7 +12,7 @@ import io.tidemark.scenarios.traffic.Traffic;
 import java.util.Map;
 
 /** A single broker and its push consumer are killed together and restarted. */
-record Restart(Platform platform) implements Scenario {
+public record Restart(Platform platform) implements Scenario {
 
     /** The target: stock has at least this many times the duplicates of the plug-in. */
     static final int FACTOR = 10;

@@ -1,6 +1,6 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.operations;
 
-import static io.tidemark.scenarios.catalog.IdleGroup.allAt;
+import static io.tidemark.scenarios.run.IdleGroup.allAt;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
 import io.tidemark.client.HistoryQuery;
@@ -8,6 +8,8 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Installation;
+import io.tidemark.scenarios.rocketmq.Platform;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Tidemark;

@@ -1,29 +1,29 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.run;
 
 import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Installation;
-import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.rocketmq.Platform;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** RocketMQ's real {@code mqadmin}, directed at the scenario's name server. */
-final class Mqadmin {
+public final class Mqadmin {
 
     private final Installation tools;
     private final String nameServer;
 
-    Mqadmin(Side side, Platform platform) throws IOException {
+    public Mqadmin(Side side, Platform platform) throws IOException {
         this.tools = new Installation(side.directory().resolve("mqadmin"), platform.release(), platform.java());
         this.nameServer = side.stage().nameServer().address();
     }
 
     /** Runs a command, and requires success. */
-    void run(String... command) throws InterruptedException {
+    public void run(String... command) throws InterruptedException {
         run(List.of(command), false);
     }
 
-    void run(List<String> command, boolean mayFail) throws InterruptedException {
+    public void run(List<String> command, boolean mayFail) throws InterruptedException {
         List<String> arguments = new ArrayList<>(command);
         arguments.addAll(List.of("-n", nameServer));
         try (JavaProcess mqadmin = tools.start(

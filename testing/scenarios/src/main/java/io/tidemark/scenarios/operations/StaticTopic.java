@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.catalog;
+package io.tidemark.scenarios.operations;
 
 import static io.tidemark.scenarios.run.Report.requireEqual;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -7,6 +7,9 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.scenarios.lag.OperatorTools;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Installation;
+import io.tidemark.scenarios.rocketmq.Platform;
+import io.tidemark.scenarios.run.IdleGroup;
+import io.tidemark.scenarios.run.Mqadmin;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
@@ -28,7 +31,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  * Resets of a static topic whose only queue has moved from broker a to broker b. The stock side resets with {@code mqadmin},
  * and the plug-in's side with {@code tidemark}. Each message's body is its number. Each side has its own instance.
  */
-final class StaticTopic {
+public final class StaticTopic {
 
     private static final Platform PLATFORM = Platform.V5_5_1;
     private static final int ON_A = 20;
@@ -57,7 +60,7 @@ final class StaticTopic {
         this.b = broker("b");
     }
 
-    static Scenario scenario() {
+    public static Scenario scenario() {
         return new Scenario() {
             @Override
             public String name() {
