@@ -35,20 +35,21 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /** One side's DLedger members with a log of several files, and the numbered messages sent to them. Owned by one thread. */
-final class DLedgerGroup {
-    final ReplicaSet replicas;
-    final List<Broker> members;
+public final class DLedgerGroup {
+    public final ReplicaSet replicas;
+    public final List<Broker> members;
 
     private final Side side;
     private final List<Long> sent = new ArrayList<>();
     private final AtomicLong nextId = new AtomicLong();
 
     /** Starts the members, and creates the side's topic. */
-    DLedgerGroup(Side side, Distribution release, Consumer<List<Broker>> configure) throws IOException {
+    public DLedgerGroup(Side side, Distribution release, Consumer<List<Broker>> configure) throws IOException {
         this(side, release, 3, configure);
     }
 
-    DLedgerGroup(Side side, Distribution release, int size, Consumer<List<Broker>> configure) throws IOException {
+    public DLedgerGroup(Side side, Distribution release, int size, Consumer<List<Broker>> configure)
+            throws IOException {
         this.side = side;
         Replication replication = new Replication.DLedger(release, Intervals.SHORT, size);
         // These scenarios are not about the time of a load.
@@ -67,17 +68,17 @@ final class DLedgerGroup {
     }
 
     /** Runs one side after the other, because even idle DLedger members take much CPU time. */
-    static Sides<Integer> onBothSides(Stage stage, Stage.Script<Integer> script) throws Exception {
+    public static Sides<Integer> onBothSides(Stage stage, Stage.Script<Integer> script) throws Exception {
         int plugin = script.run(stage.side(BrokerKind.PLUGIN));
         return new Sides<>(script.run(stage.side(BrokerKind.STOCK)), plugin);
     }
 
-    Broker leader() {
+    public Broker leader() {
         return replicas.awaitElected(members);
     }
 
     /** Creates topics on the leader, and waits until the followers have them. */
-    void createTopics(String... topics) throws IOException {
+    public void createTopics(String... topics) throws IOException {
         Broker leader = leader();
         for (String topic : topics) {
             leader.admin().createTopic(topic, Traffic.QUEUES);
@@ -86,12 +87,12 @@ final class DLedgerGroup {
     }
 
     /** Sends messages to the side's topic. */
-    void send(int messages) throws IOException {
+    public void send(int messages) throws IOException {
         sent.addAll(send(side.topic(), messages, Map.of()));
     }
 
     /** Sends messages, waits until the running members have indexed them, and returns their ids. */
-    List<Long> send(String topic, int messages, Map<String, String> properties) throws IOException {
+    public List<Long> send(String topic, int messages, Map<String, String> properties) throws IOException {
         List<Long> ids;
         // On a busy machine, each send waits long for its majority.
         ExecutorService senders = Executors.newFixedThreadPool(25);
@@ -138,23 +139,23 @@ final class DLedgerGroup {
     }
 
     /** Returns the number of messages of the side's topic that a member cannot deliver. */
-    int lacking(Broker member) throws IOException {
+    public int lacking(Broker member) throws IOException {
         return Tally.of(sent, Traffic.copies(member, side.topic(), Traffic.QUEUES))
                 .skipped();
     }
 
     /** Kills a member once it has saved its committed position, from which the next start indexes the log. */
-    void crash(Broker member) {
+    public void crash(Broker member) {
         member.awaitWrite(member.store().resolve("dledger-n" + members.indexOf(member) + "/checkpoint"));
         member.kill();
     }
 
-    static void start(Broker member) throws IOException {
+    public static void start(Broker member) throws IOException {
         member.launch();
         member.awaitStarted();
     }
 
-    void makeLeader(Broker member) {
+    public void makeLeader(Broker member) {
         DLedgerTransfer transfer = new DLedgerTransfer(side.stage().remoting(), members);
         member.process().await(member + " leads", () -> {
             Broker leader = leader();
@@ -165,12 +166,12 @@ final class DLedgerGroup {
         });
     }
 
-    VerdictWatch verdict() {
+    public VerdictWatch verdict() {
         return new VerdictWatch(side.stage().tidemark(), members.get(0).name());
     }
 
     /** Checks that the verdict names a member as damaged, and gives the repair. */
-    void checkDamaged(Broker member) throws InterruptedException {
+    public void checkDamaged(Broker member) throws InterruptedException {
         Instant start = Instant.now();
         side.stage()
                 .report()
@@ -189,7 +190,7 @@ final class DLedgerGroup {
     }
 
     /** Returns the history's records of a kind. A broker sends a record again after a timeout. */
-    List<String> history(String kind) throws TidemarkException {
+    public List<String> history(String kind) throws TidemarkException {
         return side
                 .stage()
                 .tidemark()
@@ -204,11 +205,11 @@ final class DLedgerGroup {
                 .toList();
     }
 
-    static Path settingsFile(Broker member) {
+    public static Path settingsFile(Broker member) {
         return member.installation().conf().resolve("broker.conf");
     }
 
-    static Properties settings(Broker member) throws IOException {
+    public static Properties settings(Broker member) throws IOException {
         Properties settings = new Properties();
         try (Reader in = Files.newBufferedReader(settingsFile(member))) {
             settings.load(in);

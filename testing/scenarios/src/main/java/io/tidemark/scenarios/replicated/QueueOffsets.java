@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Comparisons of offsets by queue id. */
-final class QueueOffsets {
+public final class QueueOffsets {
     private QueueOffsets() {}
 
     /** Returns whether every queue of the topic is in both maps, and is ahead by at least {@code messages}. */
-    static boolean lead(Map<Integer, Long> ahead, Map<Integer, Long> behind, long messages) {
+    public static boolean lead(Map<Integer, Long> ahead, Map<Integer, Long> behind, long messages) {
         return IntStream.range(0, Traffic.QUEUES).allMatch(queueId -> {
             Long high = ahead.get(queueId);
             Long low = behind.get(queueId);
@@ -20,7 +20,7 @@ final class QueueOffsets {
     }
 
     /** Returns the number of messages that the producer sends to each queue in this time. */
-    static long sentIn(Duration time) {
+    public static long sentIn(Duration time) {
         return time.toMillis() * Producer.MESSAGES_PER_SECOND / Traffic.QUEUES / 1_000;
     }
 }

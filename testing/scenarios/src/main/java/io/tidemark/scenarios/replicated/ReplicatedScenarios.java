@@ -1,7 +1,18 @@
 package io.tidemark.scenarios.replicated;
 
+import io.tidemark.scenarios.dledger.CrashAmidTimers;
+import io.tidemark.scenarios.dledger.CrashedMember;
+import io.tidemark.scenarios.dledger.DamagedLeader;
+import io.tidemark.scenarios.dledger.ManualRepair;
+import io.tidemark.scenarios.dledger.OddQueues;
+import io.tidemark.scenarios.dledger.ShiftedQueues;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.switchovers.ControllerSwitchOver;
+import io.tidemark.scenarios.switchovers.DLedgerSwitchOver;
+import io.tidemark.scenarios.switchovers.LaggingSlave;
+import io.tidemark.scenarios.switchovers.MasterReturn;
+import io.tidemark.scenarios.switchovers.SwitchOverDuringOutage;
 import io.tidemark.scenarios.traffic.Workload;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Copies and exchanges data directories, as an operator or a volume manager does. */
-final class Directories {
+public final class Directories {
 
     private Directories() {}
 
     /** Copies a directory with its files' times to a sibling, and returns the copy. */
-    static Path copy(Path directory) throws IOException {
+    public static Path copy(Path directory) throws IOException {
         Path copy = directory.resolveSibling(directory.getFileName() + ".copy");
         EndedProgram cp = EndedProgram.of(List.of("cp", "-a", directory.toString(), copy.toString()));
         if (!cp.isGood()) {
@@ -25,7 +25,7 @@ final class Directories {
     }
 
     /** Copies the store of a running broker at one instant, as a snapshot of its volume does. */
-    static Path snapshot(Broker broker) throws IOException {
+    public static Path snapshot(Broker broker) throws IOException {
         Signals.send("STOP", broker.process().process());
         try {
             return copy(broker.store());
@@ -35,12 +35,12 @@ final class Directories {
     }
 
     /** Renames a directory, and returns its new path. */
-    static Path moveAside(Path directory) throws IOException {
+    public static Path moveAside(Path directory) throws IOException {
         return Files.move(directory, directory.resolveSibling(directory.getFileName() + ".aside"));
     }
 
     /** Deletes a directory if it exists, and moves another one into its place. */
-    static void replace(Path directory, Path replacement) throws IOException {
+    public static void replace(Path directory, Path replacement) throws IOException {
         ClusterNode.deleteTree(directory);
         Files.move(replacement, directory);
     }

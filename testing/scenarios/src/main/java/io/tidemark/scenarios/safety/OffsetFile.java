@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
  *
  * @param row the {@code topic@group} of interest
  */
-record OffsetFile(Broker broker, String row) {
+public record OffsetFile(Broker broker, String row) {
 
     private static final Pattern POSITION = Pattern.compile("(\\d+)(\"?\\s*:\\s*)(\\d+)");
 
     /** Waits until the broker has saved this offset for each queue, and returns the file's content. */
-    String awaitSaved(long offset) {
+    public String awaitSaved(long offset) {
         AtomicReference<String> content = new AtomicReference<>("");
         broker.process().await(broker + " has saved the offset " + offset, () -> {
             String text = Files.readString(broker.offsetFile());
@@ -31,12 +31,12 @@ record OffsetFile(Broker broker, String row) {
         return Objects.requireNonNull(content.get());
     }
 
-    void replace(String content) throws IOException {
+    public void replace(String content) throws IOException {
         Files.writeString(broker.offsetFile(), content);
     }
 
     /** Sets the row's offsets, and leaves the rest of the file as it is. */
-    void edit(long offset) throws IOException {
+    public void edit(long offset) throws IOException {
         String text = Files.readString(broker.offsetFile());
         MatchResult found = rowIn(text);
         String positions =
@@ -45,7 +45,7 @@ record OffsetFile(Broker broker, String row) {
     }
 
     /** Deletes the file and RocketMQ's backup of it. */
-    void delete() throws IOException {
+    public void delete() throws IOException {
         Files.deleteIfExists(broker.offsetFile());
         Files.deleteIfExists(broker.offsetFile().resolveSibling("consumerOffset.json.bak"));
     }

@@ -7,19 +7,19 @@ import io.tidemark.scenarios.run.Side;
 import java.io.IOException;
 
 /** A fixed master and its asynchronous slave, whose roles an operator changes by hand. */
-record Pair(Broker master, Broker slave) {
+public record Pair(Broker master, Broker slave) {
 
     /** Installs two brokers of RocketMQ 5.3, whose slaves can copy offsets, without starting them. */
-    static Pair install(Side side) throws IOException {
+    public static Pair install(Side side) throws IOException {
         return install(side, Distribution.V5_3, JavaRuntime.current());
     }
 
-    static Pair install(Side side, Distribution release, JavaRuntime java) throws IOException {
+    public static Pair install(Side side, Distribution release, JavaRuntime java) throws IOException {
         return new Pair(side.broker("first", release, java), side.broker("second", release, java));
     }
 
     /** Starts both, sends messages, and consumes some of them. */
-    void begin(Trial trial, long consumed) throws IOException {
+    public void begin(Trial trial, long consumed) throws IOException {
         startMaster();
         trial.side().createTopicAndGroup(master);
         startSlave();
@@ -47,7 +47,7 @@ record Pair(Broker master, Broker slave) {
         slave.awaitStarted();
     }
 
-    void launchSlave() throws IOException {
+    public void launchSlave() throws IOException {
         slave.set("brokerId", 1);
         slave.set("brokerRole", "SLAVE");
         slave.set("haSendHeartbeatInterval", 1_000);
@@ -55,12 +55,12 @@ record Pair(Broker master, Broker slave) {
     }
 
     /** Waits until the slave has the log that the master has now. */
-    void awaitReplicated() throws IOException {
+    public void awaitReplicated() throws IOException {
         slave.awaitLogOf(master);
     }
 
     /** Stops both, starts each in the other's role, and returns the new pair. */
-    Pair swap() throws IOException, InterruptedException {
+    public Pair swap() throws IOException, InterruptedException {
         awaitReplicated();
         Broker.stopAll(master, slave);
         Pair swapped = new Pair(slave, master);
@@ -69,7 +69,7 @@ record Pair(Broker master, Broker slave) {
     }
 
     /** Kills the master, restarts the slave as master, and returns it. */
-    Broker failOver() throws IOException, InterruptedException {
+    public Broker failOver() throws IOException, InterruptedException {
         master.kill();
         slave.stop();
         makeMaster(slave);

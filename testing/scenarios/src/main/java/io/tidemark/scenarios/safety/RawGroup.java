@@ -31,7 +31,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 public final class RawGroup {
 
     /** The Go client's timeout for an offset query, the shortest of RocketMQ's clients. */
-    static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
+    public static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
 
     private static final int PULL_MESSAGES_MAX = 32;
 
@@ -60,7 +60,7 @@ public final class RawGroup {
         return offsets;
     }
 
-    static long idOf(MessageExt message) {
+    public static long idOf(MessageExt message) {
         return ByteBuffer.wrap(message.getBody()).getLong();
     }
 
@@ -110,7 +110,7 @@ public final class RawGroup {
      * Consumes as the C++ and Go clients do. They take a query that times out as "never committed", and start at the
      * queue's end. After an error or a negative offset, they try again later.
      */
-    void consumeAs(LanguageCode language, Broker broker, long end) throws IOException {
+    public void consumeAs(LanguageCode language, Broker broker, long end) throws IOException {
         consume(broker, end, queueId -> {
             Optional<RemotingCommand> response = query(language, broker, queueId);
             return response.isEmpty() || response.get().getCode() == ResponseCode.QUERY_NOT_FOUND
@@ -122,27 +122,27 @@ public final class RawGroup {
     }
 
     /** Sends request 14 in a client's language. Returns no response after {@link #QUERY_TIMEOUT}. */
-    Optional<RemotingCommand> query(LanguageCode language, Broker broker, int queueId) throws IOException {
+    public Optional<RemotingCommand> query(LanguageCode language, Broker broker, int queueId) throws IOException {
         Map<String, ?> fields = Map.of("topic", topic, "consumerGroup", name, "queueId", queueId);
         return new SingleRequest(language, RequestCode.QUERY_CONSUMER_OFFSET, fields).send(broker, QUERY_TIMEOUT);
     }
 
     /** Returns the offset in a response to request 14, or none if the response is an error. */
-    static OptionalLong offsetIn(RemotingCommand response) {
+    public static OptionalLong offsetIn(RemotingCommand response) {
         return response.getCode() == ResponseCode.SUCCESS
                 ? OptionalLong.of(number(response, "offset"))
                 : OptionalLong.empty();
     }
 
     /** Commits an offset for each queue with a synchronous request 15. */
-    void commit(Broker broker, long offset) throws IOException {
+    public void commit(Broker broker, long offset) throws IOException {
         for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
             broker.admin().commit(topic, name, queueId, offset);
         }
     }
 
     /** Like {@link #commit}, but goes on after an error, as a consumer with oneway commits does. */
-    void tryCommit(Broker broker, long offset) throws IOException {
+    public void tryCommit(Broker broker, long offset) throws IOException {
         for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
             Map<String, ?> fields =
                     Map.of("topic", topic, "consumerGroup", name, "queueId", queueId, "commitOffset", offset);
@@ -164,7 +164,7 @@ public final class RawGroup {
     }
 
     /** Returns the ids of the messages in a broker's queues. */
-    Set<Long> storedIn(Broker broker) throws IOException {
+    public Set<Long> storedIn(Broker broker) throws IOException {
         Set<Long> ids = new HashSet<>();
         for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
             broker.admin().read(topic, queueId).forEach(message -> ids.add(idOf(message)));

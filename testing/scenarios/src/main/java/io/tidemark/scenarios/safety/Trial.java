@@ -141,12 +141,12 @@ public final class Trial {
     }
 
     /** Returns whether Tidemark has this offset for each queue. */
-    boolean isInTidemark(Broker broker, long offset) throws TidemarkException {
+    public boolean isInTidemark(Broker broker, long offset) throws TidemarkException {
         return tidemark().offsets(broker, side.topic(), side.group()).equals(RawGroup.allAt(offset));
     }
 
     /** Returns the broker's offset file, for this side's group. */
-    OffsetFile offsetFile(Broker broker) {
+    public OffsetFile offsetFile(Broker broker) {
         return new OffsetFile(broker, side.topic() + "@" + side.group());
     }
 

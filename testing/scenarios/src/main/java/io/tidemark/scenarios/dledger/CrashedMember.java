@@ -1,6 +1,8 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.dledger;
 
 import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.scenarios.replicated.DLedgerGroup;
+import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.PluginWarning;
@@ -18,7 +20,7 @@ import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.topic.TopicValidator;
 
 /** A DLedger leader crashes while Tidemark is down, crashes again during its start, and then leads again. */
-record CrashedMember(Distribution release) implements Scenario {
+public record CrashedMember(Distribution release) implements Scenario {
     private static final String DELETED = "deleted";
     private static final String TIMED = "timed";
 

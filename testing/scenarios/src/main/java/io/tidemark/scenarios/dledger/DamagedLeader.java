@@ -1,5 +1,8 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.dledger;
 
+import io.tidemark.scenarios.replicated.DLedgerGroup;
+import io.tidemark.scenarios.replicated.ReplicaSet;
+import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Distribution;
@@ -17,7 +20,7 @@ import org.apache.rocketmq.common.message.MessageConst;
  * A DLedger member leads whose queues have lost the delivered copies of delayed messages in an earlier crash. From its own old offsets
  * it delivers them again; from Tidemark's it would skip them. The nodes are of 0.5.0, which does not know this cause of a verdict.
  */
-record DamagedLeader(Distribution release) implements Scenario {
+public record DamagedLeader(Distribution release) implements Scenario {
     private static final String DELAYED = "delayed";
     private static final Map<String, String> ONE_SECOND = Map.of(MessageConst.PROPERTY_DELAY_TIME_LEVEL, "1");
 

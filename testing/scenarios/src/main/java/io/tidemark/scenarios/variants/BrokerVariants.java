@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.variants;
 
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.NONE;
@@ -10,13 +10,17 @@ import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.safety.RawGroup;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** Brokers whose release or settings differ from the usual ones in a way that concerns offsets. */
-final class BrokerVariants {
+public final class BrokerVariants {
 
     private static final int FEW_MESSAGES = 5;
 
@@ -27,7 +31,7 @@ final class BrokerVariants {
 
     private BrokerVariants() {}
 
-    static List<SafetyScenario> all() {
+    public static List<SafetyScenario> all() {
         String oldest = Distribution.V4_9_3.version();
         return List.of(
                 new SafetyScenario(

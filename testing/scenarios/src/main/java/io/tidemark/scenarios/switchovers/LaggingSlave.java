@@ -1,8 +1,11 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.switchovers;
 
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 
 import io.tidemark.client.TidemarkException;
+import io.tidemark.scenarios.replicated.QueueOffsets;
+import io.tidemark.scenarios.replicated.ReplicaSet;
+import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
@@ -20,11 +23,11 @@ import org.awaitility.core.ConditionTimeoutException;
  * A slave that lacks the last 3 s of the log becomes master. Tidemark's offsets are then beyond the ends of its queues,
  * where it stores new messages.
  */
-record LaggingSlave(Variant variant) implements Scenario {
+public record LaggingSlave(Variant variant) implements Scenario {
     private static final Duration LAG = Duration.ofSeconds(3);
 
     /** Who promotes the slave, and what happens before the consumer returns. */
-    enum Variant {
+    public enum Variant {
         /** An operator restarts the slave as master. The producer returns after the consumer. */
         MANUAL("manual", "promoted by hand"),
         /** The controller elects the slave, and its queues grow past the old offsets. */

@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.mistakes;
 
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.NONE;
@@ -8,15 +8,19 @@ import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.safety.Directories;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import java.nio.file.Path;
 import java.util.List;
 
 /** A broker's store is lost, moved or restored, and stays that way. */
-final class ReplacedStores {
+public final class ReplacedStores {
 
     private ReplacedStores() {}
 
-    static List<SafetyScenario> all() {
+    public static List<SafetyScenario> all() {
         return List.of(
                 new SafetyScenario(
                         "store-lost",

@@ -1,6 +1,7 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.dledger;
 
 import io.tidemark.scenarios.progress.ProgressScenario;
+import io.tidemark.scenarios.replicated.DLedgerGroup;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
@@ -22,7 +23,7 @@ import org.apache.rocketmq.common.message.MessageConst;
  *
  * @param cutsQueues whether the queues have a checkpoint, without which the recovery of 5.5.1 cuts nothing
  */
-record CrashAmidTimers(boolean cutsQueues) implements Scenario {
+public record CrashAmidTimers(boolean cutsQueues) implements Scenario {
 
     /** The timers' checkpoint is up to a second old, and on a busy machine two. */
     private static final int UNSAVED_MAX = 4;

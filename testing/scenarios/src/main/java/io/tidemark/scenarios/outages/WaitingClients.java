@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.outages;
 
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
@@ -13,6 +13,10 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.safety.RawGroup;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,14 +27,14 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /** C++ and Go clients ask for their offsets while the plug-in cannot load them. A query that times out makes them skip. */
-final class WaitingClients {
+public final class WaitingClients {
 
     /** The offset that makes a C++ client ask again later. */
     private static final long TRY_AGAIN = -2;
 
     private WaitingClients() {}
 
-    static List<Scenario> all() {
+    public static List<Scenario> all() {
         return List.of(
                 new SafetyScenario(
                         "attach-wait",

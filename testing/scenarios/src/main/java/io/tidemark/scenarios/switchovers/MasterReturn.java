@@ -1,5 +1,7 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.switchovers;
 
+import io.tidemark.scenarios.replicated.ReplicaSet;
+import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Report;
@@ -21,7 +23,7 @@ import java.util.Optional;
  * <p>A stock slave copies its master's offsets once a minute. The first kill comes before the first copy, so stock
  * re-reads all messages so far. That is less than the 30 s that it re-reads on average.
  */
-record MasterReturn(boolean slaveActsAsMaster) implements Scenario {
+public record MasterReturn(boolean slaveActsAsMaster) implements Scenario {
     /** A group without a consumer, whose commits the scenario sends itself. */
     private static final String PROBE_GROUP = "probe";
 

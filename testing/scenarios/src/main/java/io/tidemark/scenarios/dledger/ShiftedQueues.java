@@ -1,5 +1,8 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.dledger;
 
+import io.tidemark.scenarios.replicated.QueueOffsets;
+import io.tidemark.scenarios.replicated.ReplicaSet;
+import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.BrokerKind;
@@ -20,7 +23,7 @@ import java.util.Map;
  * A DLedger member whose queues lack entries becomes leader, while the group has a backlog. The entries are removed from its
  * files, as if it had crashed before it got the plug-in.
  */
-record ShiftedQueues() implements Scenario {
+public record ShiftedQueues() implements Scenario {
     /** The number of entries that each queue loses. All of them are of consumed messages. */
     private static final int SHIFT = 20;
 

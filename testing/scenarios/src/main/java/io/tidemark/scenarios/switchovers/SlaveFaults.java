@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.switchovers;
 
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.NONE;
@@ -11,15 +11,20 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.safety.Pair;
+import io.tidemark.scenarios.safety.RawGroup;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.util.List;
 
 /** A master and its slave change roles, stall, or differ in whether they have the plug-in. */
-final class SlaveFaults {
+public final class SlaveFaults {
 
     private SlaveFaults() {}
 
-    static List<SafetyScenario> all() {
+    public static List<SafetyScenario> all() {
         return List.of(
                 new SafetyScenario(
                         "recreated-on-master",

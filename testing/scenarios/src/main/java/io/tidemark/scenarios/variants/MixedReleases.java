@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.variants;
 
 import static io.tidemark.scenarios.safety.Repeats.AS_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
@@ -13,6 +13,13 @@ import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.safety.ElectedPair;
+import io.tidemark.scenarios.safety.ElectionScenario;
+import io.tidemark.scenarios.safety.Pair;
+import io.tidemark.scenarios.safety.RawGroup;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.testkit.Release;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,11 +29,11 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** The released plug-in and nodes together with today's. After a kill, the last synchronous commit must be served, unless today's jar finds no lineage. */
-final class MixedReleases {
+public final class MixedReleases {
 
     private MixedReleases() {}
 
-    static List<Scenario> all() {
+    public static List<Scenario> all() {
         List<Scenario> all = new ArrayList<>(withoutLineages());
         Release.since("0.3.0").forEach(release -> all.addAll(with(release.version())));
         return all;

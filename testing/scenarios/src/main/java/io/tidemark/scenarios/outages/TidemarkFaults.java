@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.outages;
 
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
@@ -14,6 +14,10 @@ import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.ShiftedClock;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Tidemark;
+import io.tidemark.scenarios.safety.Directories;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Tidemark loses its data, returns to older data, or is away at a bad moment. */
-final class TidemarkFaults {
+public final class TidemarkFaults {
 
     /** Longer than the 15 s for which a new master waits for the holder of its claim to turn out dead. */
     private static final Duration OUTAGE = Duration.ofSeconds(16);
@@ -32,7 +36,7 @@ final class TidemarkFaults {
 
     private TidemarkFaults() {}
 
-    static List<SafetyScenario> all() {
+    public static List<SafetyScenario> all() {
         return List.of(
                 new SafetyScenario(
                         "tidemark-wiped",

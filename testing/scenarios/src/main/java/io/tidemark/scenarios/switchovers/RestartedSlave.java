@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.switchovers;
 
 import static io.tidemark.scenarios.run.Report.requireEqual;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
@@ -10,12 +10,18 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.safety.Pair;
+import io.tidemark.scenarios.safety.RawGroup;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.Repeats;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
 /** A fixed slave lacks its master's last message, so it cannot prove Tidemark's offsets. An operator promotes it by a restart. */
-record RestartedSlave(Distribution release, Ending ending) implements SafetyScenario.Script {
+public record RestartedSlave(Distribution release, Ending ending) implements SafetyScenario.Script {
 
     /** How the slave's process ends before its promotion. */
     enum Ending {
@@ -32,7 +38,7 @@ record RestartedSlave(Distribution release, Ending ending) implements SafetyScen
         }
     }
 
-    static List<SafetyScenario> all() {
+    public static List<SafetyScenario> all() {
         return List.of(
                 scenario(Distribution.V4_9, Ending.STOPPED),
                 scenario(Distribution.V5_5, Ending.KILLED),

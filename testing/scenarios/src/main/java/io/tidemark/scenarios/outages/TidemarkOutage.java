@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.restarts;
+package io.tidemark.scenarios.outages;
 
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.run.IdleGroup.allAt;

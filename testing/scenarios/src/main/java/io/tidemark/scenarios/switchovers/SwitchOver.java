@@ -1,5 +1,6 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.switchovers;
 
+import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Side;

@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.mistakes;
 
 import static io.tidemark.scenarios.safety.Repeats.AS_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.NONE;
@@ -6,6 +6,9 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,11 +19,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** An operator changes a stopped broker's files, or uses them without the plug-in. */
-final class ReplacedFiles {
+public final class ReplacedFiles {
 
     private ReplacedFiles() {}
 
-    static List<SafetyScenario> all() {
+    public static List<SafetyScenario> all() {
         return List.of(
                 new SafetyScenario(
                         "old-file",

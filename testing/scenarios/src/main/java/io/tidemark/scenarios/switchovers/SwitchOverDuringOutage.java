@@ -1,7 +1,10 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.switchovers;
 
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 
+import io.tidemark.scenarios.replicated.QueueOffsets;
+import io.tidemark.scenarios.replicated.ReplicaSet;
+import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
@@ -19,7 +22,7 @@ import java.util.Map;
  * Tidemark is down while a master runs on, dies and is replaced. When Tidemark returns, its offsets are older than those
  * that the new master copied as a slave. The consumer returns last, so no new commit can hide a rewind.
  */
-record SwitchOverDuringOutage() implements Scenario {
+public record SwitchOverDuringOutage() implements Scenario {
     /** The least distance between Tidemark's offsets and the slave's. */
     private static final Duration LEAD = Duration.ofSeconds(2);
 

@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.resets;
 
 import static io.tidemark.scenarios.safety.Repeats.AS_STOCK;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
@@ -14,6 +14,10 @@ import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.rocketmq.SingleRequest;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.safety.RawGroup;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Journal;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
@@ -26,7 +30,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 
 /** An operator resets a group, under conditions in which the plug-in could block or lose the reset. */
-final class Resets {
+public final class Resets {
 
     /** A push consumer pauses for 10 s after a reset that the broker passes on to it. */
     private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(30);
@@ -35,7 +39,7 @@ final class Resets {
 
     private Resets() {}
 
-    static List<SafetyScenario> all() {
+    public static List<SafetyScenario> all() {
         return List.of(
                 new SafetyScenario(
                         "mqadmin-reset",

@@ -1,9 +1,10 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.dledger;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.scenarios.progress.ProgressScenario;
+import io.tidemark.scenarios.replicated.DLedgerGroup;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Report;
@@ -19,14 +20,14 @@ import java.util.Map;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 
 /** A DLedger group has queues that differ from its log for a good reason. The plug-in must deliver what stock delivers. */
-record OddQueues(String name, String description, int members, Script script) implements Scenario {
+public record OddQueues(String name, String description, int members, Script script) implements Scenario {
 
     /** Returns the number of messages that the group's last member can deliver in the end. */
     interface Script {
         int run(Side side, DLedgerGroup group) throws Exception;
     }
 
-    static List<Scenario> all() {
+    public static List<Scenario> all() {
         return List.of(
                 new OddQueues(
                         "dledger-rescue", "the manual's rebuild brings back a deleted topic", 1, OddQueues::rescue),

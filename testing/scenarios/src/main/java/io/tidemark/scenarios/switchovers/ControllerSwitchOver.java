@@ -1,8 +1,10 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.switchovers;
 
 import io.tidemark.client.TidemarkException;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.Signals;
+import io.tidemark.scenarios.replicated.ReplicaSet;
+import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Report;
@@ -30,7 +32,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
  *
  * @param workload plain or delayed messages
  */
-record ControllerSwitchOver(Workload workload) implements Scenario {
+public record ControllerSwitchOver(Workload workload) implements Scenario {
     /** A group without a consumer, whose commits the scenario sends itself. */
     private static final String PROBE_GROUP = "probe";
 

@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.mistakes;
 
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
@@ -10,6 +10,9 @@ import io.tidemark.failover.cluster.Signals;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Tidemark;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -18,14 +21,14 @@ import java.util.List;
  * Two RocketMQ clusters have a broker of the same name, and share Tidemark. Both brokers stop, and the fenced one starts
  * first. They also share the stage's name server, which the raw requests do not use.
  */
-final class NameClashes {
+public final class NameClashes {
 
     /** Longer than a new master takes to find that the holder of the claim is dead. */
     private static final Duration TAKEOVER = Duration.ofSeconds(5);
 
     private NameClashes() {}
 
-    static List<SafetyScenario> all() {
+    public static List<SafetyScenario> all() {
         return List.of(
                 new SafetyScenario(
                         "same-broker-name",

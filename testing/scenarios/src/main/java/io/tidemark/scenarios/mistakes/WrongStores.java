@@ -1,4 +1,4 @@
-package io.tidemark.scenarios.safety;
+package io.tidemark.scenarios.mistakes;
 
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
@@ -7,15 +7,19 @@ import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.safety.Directories;
+import io.tidemark.scenarios.safety.Received;
+import io.tidemark.scenarios.safety.SafetyScenario;
+import io.tidemark.scenarios.safety.Trial;
 import java.nio.file.Path;
 import java.util.List;
 
 /** A broker runs once on a store that is not its own, or on a part of its own, and then on its real store again. */
-final class WrongStores {
+public final class WrongStores {
 
     private WrongStores() {}
 
-    static List<SafetyScenario> all() {
+    public static List<SafetyScenario> all() {
         return List.of(
                 new SafetyScenario(
                         "empty-store",

@@ -1,5 +1,7 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.switchovers;
 
+import io.tidemark.scenarios.replicated.ReplicaSet;
+import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
@@ -16,7 +18,7 @@ import java.time.Duration;
  *
  * @param workload plain or delayed messages
  */
-record DLedgerSwitchOver(Distribution release, Workload workload) implements Scenario {
+public record DLedgerSwitchOver(Distribution release, Workload workload) implements Scenario {
     @Override
     public String name() {
         return (workload == Workload.PLAIN ? "dledger-" : "delay-dledger-") + release.version();

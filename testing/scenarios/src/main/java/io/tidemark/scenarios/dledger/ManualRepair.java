@@ -1,9 +1,11 @@
-package io.tidemark.scenarios.replicated;
+package io.tidemark.scenarios.dledger;
 
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.report.Machine;
+import io.tidemark.scenarios.replicated.DLedgerGroup;
+import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Report;
@@ -18,7 +20,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 
 /** A DLedger member has damage that the plug-in does not repair, and an operator repairs it with the commands of the manual. */
-record ManualRepair(Distribution release, boolean usesRocksDb) implements Scenario {
+public record ManualRepair(Distribution release, boolean usesRocksDb) implements Scenario {
     private static final String PAGE = "docs/operating/dledger.md";
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
