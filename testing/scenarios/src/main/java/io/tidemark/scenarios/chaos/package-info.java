@@ -1,6 +1,6 @@
 /**
- * Random sequences of faults on real brokers. {@code Plan} draws the faults, {@code Injector}
- * injects them into a {@code Site}, {@code Clients} observes the effects, and {@code Outcome} gives the verdict.
+ * Program: random sequences of faults on real brokers. {@code Plan} draws the faults, {@code Injector} injects them into a
+ * {@code Site}, {@code Clients} observes the effects, and {@code Outcome} gives the verdict.
  */
 @NullMarked
 package io.tidemark.scenarios.chaos;

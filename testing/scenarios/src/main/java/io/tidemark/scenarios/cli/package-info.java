@@ -1,4 +1,4 @@
-/** The commands of {@code scripts/scenarios}. */
+/** Program: the commands of {@code scripts/scenarios}. */
 @NullMarked
 package io.tidemark.scenarios.cli;
 

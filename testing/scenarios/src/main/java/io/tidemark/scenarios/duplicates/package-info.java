@@ -1,4 +1,4 @@
-/** The measurement of how many messages a broker's failure repeats: stock, tuned, and with the plug-in. */
+/** Program: measures how many messages a broker's failure repeats on stock, on tuned stock, and with the plug-in. */
 @NullMarked
 package io.tidemark.scenarios.duplicates;
 

@@ -1,4 +1,6 @@
-/** Faults of a broker's host and network. They need no privileges. */
+/**
+ * Tools: inject faults into a broker's host and network, without privileges. The cases that use them are in {@code failures}.
+ */
 @NullMarked
 package io.tidemark.scenarios.fault;
 

@@ -1,4 +1,4 @@
-/** Shows that the broker's own progress survives: POP retries, checks of transactions, and timer messages. */
+/** Cases: the broker's own progress survives a failure. That is POP retries, checks of transactions, and timer messages. */
 @NullMarked
 package io.tidemark.scenarios.progress;
 

@@ -1,4 +1,4 @@
-/** Downloads RocketMQ releases, runs their programs as processes, and sends them administrative requests. */
+/** Tools: download RocketMQ's releases, run their programs as processes, and send them administrative requests. */
 @NullMarked
 package io.tidemark.scenarios.rocketmq;
 

@@ -1,4 +1,4 @@
-/** Runs a scenario: owns its processes and directory, runs its two sides, and collects its results. */
+/** Tools: run a scenario. They own its processes and directory, run its two sides, and collect its results. */
 @NullMarked
 package io.tidemark.scenarios.run;
 

@@ -1,6 +1,7 @@
 /**
- * Scenarios that show that the plug-in is never worse than stock: given the same faults and operator mistakes, a group
- * receives every message that it receives from a stock broker, and repeats no more.
+ * Tools: run one script on a stock broker and on a broker with the plug-in. The group behind the plug-in must receive every
+ * message that the stock group receives, and repeat no more. {@code SafetyScenarios} lists such cases from other packages, and
+ * {@code DelayLevels} has cases that were released in this package.
  */
 @NullMarked
 package io.tidemark.scenarios.safety;

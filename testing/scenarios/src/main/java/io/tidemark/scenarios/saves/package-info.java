@@ -1,4 +1,4 @@
-/** Scenarios in which a broker ends while it saves its offsets, or just after it has. */
+/** Cases: a broker ends while it saves its offsets, or just after it has. */
 @NullMarked
 package io.tidemark.scenarios.saves;
 

@@ -1,4 +1,4 @@
-/** The scenarios that install a site from the package, on hosts with systemd. */
+/** Cases: a site is installed from the package, on hosts with systemd. */
 @NullMarked
 package io.tidemark.scenarios.site;
 

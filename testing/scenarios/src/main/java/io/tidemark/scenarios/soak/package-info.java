@@ -1,4 +1,4 @@
-/** A long run without a fault, which looks for leaks. */
+/** Program: a long run without a fault, which looks for leaks. */
 @NullMarked
 package io.tidemark.scenarios.soak;
 

@@ -1,4 +1,4 @@
-/** Consumers that outlive a master whose successor lacks its last messages. */
+/** Cases: consumers outlive a master whose successor lacks its last messages. */
 @NullMarked
 package io.tidemark.scenarios.survivor;
 

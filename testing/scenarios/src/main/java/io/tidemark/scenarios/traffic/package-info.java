@@ -1,4 +1,4 @@
-/** Produces numbered messages, consumes them in processes of their own, and counts skips and duplicates. */
+/** Tools: produce numbered messages, consume them in processes of their own, and count skips and duplicates. */
 @NullMarked
 package io.tidemark.scenarios.traffic;
 

@@ -1,4 +1,4 @@
-/** Scenarios that compare the verdict of {@code tidemark brokers check} with the real state of a site. */
+/** Cases: the verdict of {@code tidemark brokers check} is compared with the real state of a site. */
 @NullMarked
 package io.tidemark.scenarios.verdict;
 
