@@ -11,7 +11,6 @@ import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Row;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 
 /**
  * Stages the inputs of a decision directly. Tidemark's offsets have the version 2:20, descend from 1:10 and 9:5, have the stamp 7, and
@@ -19,12 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
  */
 public abstract class RulesFixture extends TermFixture {
     public final FakeBroker broker = new FakeBroker();
-    public Context context;
-
-    @BeforeEach
-    void createContext() {
-        context = contextOf(broker);
-    }
+    public Context context = contextOf(broker, tidemark, environment, log);
 
     public static Lineage lineage(long branch, long mark, long stamp, Checkpoint... checkpoints) {
         List<Version> versions = List.of(new Version(branch, mark), new Version(1, 10), new Version(9, 5));

@@ -149,6 +149,11 @@ public abstract class TermFixture {
     }
 
     public Context contextOf(FakeBroker broker) {
+        return contextOf(broker, tidemark, environment, log);
+    }
+
+    /** Static, so that a subclass can call it during its construction. */
+    static Context contextOf(FakeBroker broker, FakeTidemark tidemark, Environment environment, RecordedLog log) {
         Context context = new Context(broker, tidemark::connect, 2_000, broker.mode, environment, log);
         context.store.trustLoadedTable(broker.role);
         return context;

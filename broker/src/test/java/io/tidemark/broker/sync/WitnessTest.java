@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Feeds a standby directly. */
 class WitnessTest extends RulesFixture {
-    private Standby standby;
+    private final Standby standby = new Standby(context.store, context.environment, null);
     private final Witness witness = standby.witness;
 
     private static StoredState state(long token, long branch, long mark, long stamp, long position, Row... rows) {
@@ -102,11 +101,6 @@ class WitnessTest extends RulesFixture {
             assertThat(witness.of(ROW, queueId))
                     .isEqualTo(queueId == committed ? Witness.Change.NONE : Witness.Change.PROGRESS);
         }
-    }
-
-    @BeforeEach
-    void createStandby() {
-        standby = new Standby(context.store, context.environment, null);
     }
 
     @Test
