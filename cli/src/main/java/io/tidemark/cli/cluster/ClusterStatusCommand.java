@@ -139,7 +139,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         return others.isEmpty()
                 ? nodes.stream()
                         .flatMap(node -> node.trouble().stream())
-                        .filter(warning -> warning.startsWith(SplitCluster.MARK))
+                        .filter(NodeWarnings::isSplit)
                         .findFirst()
                 : Optional.of(SplitCluster.warning(others));
     }

@@ -1,21 +1,31 @@
 package io.tidemark.core.report;
 
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Words the warnings that decide whether a node can store writes, and recognizes them in a node's status. Their beginnings
- * must not change: earlier releases use the same words, and report these conditions in no other way.
+ * Words the warnings on which programs act, and recognizes them in a node's status. A released status has only a line of text for
+ * each warning, so these lines carry a code: {@code (code=log-full)}.
  */
 public final class NodeWarnings {
 
-    private static final String LOG_DISK_FULL = "the log's disk has less than logFreeBytesMin=";
-    private static final String LOG_STALLED = "a write to the log is stalled";
-    private static final String STALLED_FOLLOWERS = "followers [";
+    static final String LOG_FULL = "log-full";
+    static final String LOG_STALLED = "log-stalled";
+    static final String FOLLOWERS_STALLED = "followers-stalled";
+    static final String NO_CLUSTER = "no-cluster";
+    static final String SPLIT = "split";
+
+    private static final Pattern CODE = Pattern.compile("\\(code=([a-z-]+)(?: nodes=([^ )]+))?\\)");
+
+    /** A warning's code, and the nodes that it is about. */
+    record Code(String name, List<String> nodes) {}
 
     private NodeWarnings() {}
 
     public static String logDiskFull(long reserveBytes, String logPath) {
-        return LOG_DISK_FULL + reserveBytes + " bytes free at " + logPath + ", nothing was proposed; free some space";
+        return "the log's disk has less than logFreeBytesMin=" + reserveBytes + " bytes free at " + logPath
+                + ", nothing was proposed; free some space" + code(LOG_FULL);
     }
 
     public static String logDiskFilling(long freeBytes, long reserveBytes, String logPath) {
@@ -24,23 +34,55 @@ public final class NodeWarnings {
     }
 
     public static String logStalled(String directory) {
-        return LOG_STALLED + ": check the disk of directory=" + directory;
+        return "a write to the log is stalled: check the disk of directory=" + directory + code(LOG_STALLED);
     }
 
     /** Words the leader's warning of members that apply nothing. */
     public static String stalledFollowers(List<String> names, int seconds) {
-        return STALLED_FOLLOWERS + String.join(", ", names) + "] are behind and have made no progress for over "
-                + seconds + " s: check that they are running and reachable, and read their logs";
+        return "followers [" + String.join(", ", names) + "] are behind and have made no progress for over " + seconds
+                + " s: check that they are running and reachable, and read their logs"
+                + code(FOLLOWERS_STALLED + " nodes=" + String.join(",", names));
+    }
+
+    /** Words what a node without data waits for. */
+    public static String noCluster() {
+        return "its data directory is empty, and it has found no cluster. For a new cluster, run: tidemark cluster form --execute."
+                + " If all nodes lost their data, restore a backup instead (tidemark restore)" + code(NO_CLUSTER);
+    }
+
+    static String code(String facts) {
+        return " (code=" + facts + ")";
+    }
+
+    private static Code codeOf(String warning) {
+        Matcher code = CODE.matcher(warning);
+        return code.find()
+                ? new Code(
+                        code.group(1),
+                        code.group(2) == null
+                                ? List.of()
+                                : List.of(code.group(2).split(",", -1)))
+                : OlderNotes.codeOfWarning(warning);
+    }
+
+    /** Whether a node with this warning waits for {@code cluster form}. */
+    public static boolean isNoCluster(String warning) {
+        return codeOf(warning).name().equals(NO_CLUSTER);
+    }
+
+    /** Whether this is the warning of a {@link SplitCluster}. */
+    public static boolean isSplit(String warning) {
+        return codeOf(warning).name().equals(SPLIT);
     }
 
     /** Whether a node with these warnings rejects all writes while it leads. */
     public static boolean isLogDiskFull(List<String> warnings) {
-        return warnings.stream().anyMatch(warning -> warning.startsWith(LOG_DISK_FULL));
+        return warnings.stream().anyMatch(warning -> codeOf(warning).name().equals(LOG_FULL));
     }
 
     /** Whether a node with these warnings stores no entries, and so counts for no majority. */
     public static boolean isLogStalled(List<String> warnings) {
-        return warnings.stream().anyMatch(warning -> warning.startsWith(LOG_STALLED));
+        return warnings.stream().anyMatch(warning -> codeOf(warning).name().equals(LOG_STALLED));
     }
 
     /** Whether the log of a node with these warnings is neither full nor stalled. */
@@ -51,9 +93,9 @@ public final class NodeWarnings {
     /** Returns the members that these warnings of a leader name as stalled. */
     public static List<String> stalledFollowersIn(List<String> warnings) {
         return warnings.stream()
-                .filter(warning -> warning.startsWith(STALLED_FOLLOWERS) && warning.contains("] "))
-                .map(warning -> warning.substring(STALLED_FOLLOWERS.length(), warning.indexOf("] ")))
-                .flatMap(names -> List.of(names.split(", ", -1)).stream())
+                .map(NodeWarnings::codeOf)
+                .filter(code -> code.name().equals(FOLLOWERS_STALLED))
+                .flatMap(code -> code.nodes().stream())
                 .toList();
     }
 }

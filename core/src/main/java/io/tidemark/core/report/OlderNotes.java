@@ -1,11 +1,15 @@
 package io.tidemark.core.report;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the facts that earlier releases recorded only in a note's sentence. Those sentences can no longer change. */
+/**
+ * Reads the facts that earlier jars and nodes gave only in a sentence. Those sentences can no longer change. Today's texts have codes
+ * and fields instead, so no other class matches a sentence.
+ */
 final class OlderNotes {
     /** Nodes up to 0.6.0. */
     private static final Pattern CLAIM = Pattern.compile("((\\S+) is the (?:acting )?master)(?: in epoch ([0-9]+))?");
@@ -16,7 +20,30 @@ final class OlderNotes {
     /** Observers up to 0.6.0. */
     private static final String NO_ESTIMATE = "cannot tell ";
 
+    /** Nodes up to 0.7.0. */
+    private static final Map<String, Pattern> WARNINGS = Map.of(
+            NodeWarnings.LOG_FULL, Pattern.compile("the log's disk has less than logFreeBytesMin="),
+            NodeWarnings.LOG_STALLED, Pattern.compile("a write to the log is stalled"),
+            NodeWarnings.FOLLOWERS_STALLED, Pattern.compile("followers \\[(.*?)] "),
+            NodeWarnings.NO_CLUSTER, Pattern.compile("waiting: .*cluster form"),
+            NodeWarnings.SPLIT, Pattern.compile("the cluster is split"));
+
     private OlderNotes() {}
+
+    /** Returns the code that this release would give a node's warning. Its name is "" if there is none. */
+    static NodeWarnings.Code codeOfWarning(String warning) {
+        for (Map.Entry<String, Pattern> known : WARNINGS.entrySet()) {
+            Matcher words = known.getValue().matcher(warning);
+            if (words.lookingAt()) {
+                return new NodeWarnings.Code(
+                        known.getKey(),
+                        words.groupCount() == 0
+                                ? List.of()
+                                : List.of(words.group(1).split(", ", -1)));
+            }
+        }
+        return new NodeWarnings.Code("", List.of());
+    }
 
     /** Returns the note as this release would record it. */
     static BrokerNote complete(BrokerNote note) {

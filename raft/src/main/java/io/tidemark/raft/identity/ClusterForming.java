@@ -1,6 +1,7 @@
 package io.tidemark.raft.identity;
 
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.report.NodeWarnings;
 import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.start.StartCancelledException;
@@ -29,8 +30,7 @@ final class ClusterForming {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterForming.class);
 
-    private static final String IDLE =
-            "its data directory is empty, and it has found no cluster. For a new cluster, run: tidemark cluster form --execute. If all nodes lost their data, restore a backup instead (tidemark restore)";
+    private static final String IDLE = NodeWarnings.noCluster();
 
     private final IdentitySettings settings;
     private final String incarnation;
