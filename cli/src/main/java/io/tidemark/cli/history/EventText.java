@@ -61,7 +61,7 @@ public final class EventText {
     private static boolean isOfBroker(HistoryEvent event) {
         return event.kind() == HistoryEvent.Kind.CLAIM
                 && event.group().isEmpty()
-                && !event.subject().startsWith("owner ");
+                && BrokerEvent.brokerOf(event.subject(), "").isPresent();
     }
 
     private static Optional<List<String>> skips(HistoryEvent event, String defaultBroker) {

@@ -28,16 +28,23 @@ public record BrokerEvent(
         @Nullable FailoverNote failover,
         boolean upperBound,
         String detail) {
+    // The two forms of a subject. The history stores and filters by them, so they are keys that can never change.
     private static final String NAMED = "broker ";
+    private static final String UNNAMED = "the default broker";
 
     /** An event of the history. */
     public record Source(long revision, long timeMillis, String broker, String reason) {}
+
+    /** Returns the subject of a broker's events; "" is the default broker. */
+    public static String subjectOf(String broker) {
+        return broker.isEmpty() ? UNNAMED : NAMED + broker;
+    }
 
     /** Returns the broker that an event's subject names, if it names one. */
     public static Optional<String> brokerOf(String subject, String defaultBroker) {
         return subject.startsWith(NAMED)
                 ? Optional.of(subject.substring(NAMED.length()))
-                : Optional.of(defaultBroker).filter(name -> subject.equals("the default broker"));
+                : Optional.of(defaultBroker).filter(name -> subject.equals(UNNAMED));
     }
 
     /** Joins events into rows. Both lists have the newest first, and a failover has the revision of its note. */

@@ -2,6 +2,7 @@ package io.tidemark.core.report;
 
 import io.tidemark.core.protocol.verdict.FailoverNote;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -36,12 +37,19 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
     /** Names an event of a group, in lower case. The plug-in's events have no kinds of their own, so their reasons tell them apart. */
     public static String title(String kind, String reason) {
         if (kind.equals("REWIND")) {
-            return reason.startsWith("reset lost") ? "reset lost" : "backward move";
+            return parse(reason).fact("reset").equals("lost") ? "reset lost" : "backward move";
         }
-        if (kind.equals("CLAIM") && reason.startsWith(SkipNote.KIND + ": ")) {
-            return "skipped messages";
-        }
-        return kind.equals("CLAIM") && reason.startsWith("mixed-filters: ") ? "filters" : kind.toLowerCase(Locale.ROOT);
+        return switch (kind.equals("CLAIM") ? parse(reason).kind() : "") {
+            case SkipNote.KIND -> "skipped messages";
+            case "mixed-filters" -> "filters";
+            default -> kind.toLowerCase(Locale.ROOT);
+        };
+    }
+
+    /** Splits a notice at its first full stop, into its cause and the rest. That is its remedy with its facts, or "". */
+    static List<String> causeAndRemedy(String notice) {
+        int stop = notice.indexOf(". ");
+        return stop < 0 ? List.of(notice, "") : List.of(notice.substring(0, stop), notice.substring(stop + 2));
     }
 
     /** Returns the group that the note is about, or "". */

@@ -7,6 +7,7 @@ import io.tidemark.core.protocol.verdict.Uncovered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,8 @@ public record BrokerSummary(
         @Nullable Repeats running,
         @Nullable Repeats restarted,
         List<Replica> members) {
+    private static final Set<String> MASTER_ROLES = Set.of("master", "acting-master");
+
     /** The figures compare stored offsets, so they lack the commits that are still on their way. */
     private static final String LEFT_OUT =
             "Even with Tidemark, restarted consumers also repeat their last pull, and usually the messages of up to 0.3 s before that.";
@@ -112,10 +115,11 @@ public record BrokerSummary(
     /** After a failover, the previous master's last report still names it as the master. */
     private static Replica member(BrokerVerdict.Member member, BrokerVerdict broker) {
         boolean hasMaster = broker.members().stream()
-                .anyMatch(each -> each.role().endsWith("master") && each.state().equals("reporting"));
+                .anyMatch(each ->
+                        MASTER_ROLES.contains(each.role()) && each.state().equals("reporting"));
         String role = member.state().equals("reporting")
                 ? member.role()
-                : (hasMaster && member.role().endsWith("master") ? "former master" : member.role()) + " ("
+                : (hasMaster && MASTER_ROLES.contains(member.role()) ? "former master" : member.role()) + " ("
                         + member.state() + ")";
         return new Replica(
                 member.address(),

@@ -140,7 +140,7 @@ record Conclusion(
     }
 
     private static String obstacle(List<BrokerSummary> unready) {
-        return SiteReport.headline(unready) + ", so begin with the first thing to fix.";
+        return SiteReport.headline(unready, false) + ", so begin with the first thing to fix.";
     }
 
     private static String gain(BrokerSummary broker, String verb) {

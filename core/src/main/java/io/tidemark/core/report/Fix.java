@@ -40,10 +40,17 @@ public record Fix(String broker, Urgency urgency, String kind, String problem, S
         if (!state.isReady()) {
             fixes.add(new Fix(broker, urgency, verdict.kind(), verdict.cause(), verdict.remedy()));
         }
+        // The broker's verdict repeats that of the first member with the same kind.
+        List<BrokerVerdict.Member> others = new ArrayList<>(verdict.members());
         verdict.members().stream()
+                .filter(member ->
+                        member.verdict() == verdict.verdict() && member.kind().equals(verdict.kind()))
+                .findFirst()
+                .ifPresent(others::remove);
+        others.stream()
                 .filter(member -> !BrokerState.of(member).isReady()
                         && !verdict.kind().equals(BrokerCheck.AWAITING_MASTER)
-                        && !verdict.cause().startsWith(member.cause()))
+                        && !member.cause().isEmpty())
                 .forEach(member -> fixes.add(new Fix(broker, urgency, member.kind(), member.cause(), member.remedy())));
 
         BrokerListBody.Broker claim = facts.claim();
@@ -80,15 +87,14 @@ public record Fix(String broker, Urgency urgency, String kind, String problem, S
         return fixes;
     }
 
-    /** A notice has its cause in the first sentence. The rest has its remedy, and its facts. */
     private static Fix ofNotice(String broker, String kind, String text, long ageMillis) {
-        String[] parts = text.split("\\. ", 2);
+        List<String> parts = BrokerNote.causeAndRemedy(text);
         return new Fix(
                 broker,
                 ageMillis < NOTICE_URGENT_MILLIS ? Urgency.WARNING : Urgency.ADVICE,
                 kind,
-                Words.duration(ageMillis) + " ago (" + kind + "): " + Words.sentence(parts[0]),
-                parts.length == 1 ? "" : Words.sentence(parts[1]));
+                Words.duration(ageMillis) + " ago (" + kind + "): " + Words.sentence(parts.get(0)),
+                Words.sentence(parts.get(1)));
     }
 
     /** Returns an exception's description with its groups, or else its members. */

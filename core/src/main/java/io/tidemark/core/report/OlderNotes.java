@@ -20,6 +20,9 @@ final class OlderNotes {
     /** Observers up to 0.6.0. */
     private static final String NO_ESTIMATE = "cannot tell ";
 
+    /** Jars up to 0.7.0. */
+    private static final String RESET_LOST = "reset lost";
+
     /** Nodes up to 0.7.0. */
     private static final Map<String, Pattern> WARNINGS = Map.of(
             NodeWarnings.LOG_FULL, Pattern.compile("the log's disk has less than logFreeBytesMin="),
@@ -53,6 +56,9 @@ final class OlderNotes {
             facts.putIfAbsent("master", claim.group(2));
             facts.putIfAbsent("epoch", claim.group(3) == null ? "0" : claim.group(3));
             return new BrokerNote(note.kind(), claim.group(1), facts);
+        }
+        if (note.sentence().startsWith(RESET_LOST)) {
+            facts.putIfAbsent("reset", "lost");
         }
         if (note.kind().equals("observed")) {
             Matcher estimate = ESTIMATE.matcher(note.sentence());

@@ -119,7 +119,7 @@ public record SiteReport(
         Conclusion conclusion = new Conclusion(brokers, most, fixes, losses, failovers);
         return new SiteReport(
                 timeMillis,
-                headline(brokers).replaceFirst("^the state", "The state"),
+                headline(brokers, true),
                 isPilot ? conclusion.ofPilot(facts) : conclusion.ofFullMode(),
                 brokers,
                 fixes,
@@ -141,13 +141,16 @@ public record SiteReport(
         return broker.restarted() == null ? -1 : broker.restarted().meanGain();
     }
 
-    static String headline(List<BrokerSummary> brokers) {
+    /** @param isCapitalized whether the first word gets a capital letter, unless it is a broker's name */
+    static String headline(List<BrokerSummary> brokers, boolean isCapitalized) {
+        boolean beginsWithUnknown =
+                brokers.stream().allMatch(each -> each.state().compareTo(BrokerState.UNKNOWN) >= 0);
         return brokers.stream()
                 .collect(Collectors.groupingBy(BrokerSummary::state, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(same -> same.get(0).state() == BrokerState.UNKNOWN
-                        ? "the state of "
+                        ? (isCapitalized && beginsWithUnknown ? "The" : "the") + " state of "
                                 + (same.size() == 1 ? same.get(0).broker() : Words.count(same.size(), "broker"))
                                 + " is unknown"
                         : (same.size() == 1

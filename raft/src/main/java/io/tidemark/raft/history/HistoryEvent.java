@@ -2,6 +2,7 @@ package io.tidemark.raft.history;
 
 import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.report.BrokerEvent;
 import java.util.List;
 
 /**
@@ -43,7 +44,7 @@ public record HistoryEvent(
 
     /** Returns the subject of a broker's events; "" is the default broker. */
     public static String subjectOf(String broker) {
-        return broker.isEmpty() ? "the default broker" : "broker " + broker;
+        return BrokerEvent.subjectOf(broker);
     }
 
     /** A position's offset before and after an entry; {@link io.tidemark.core.offset.OffsetView#NONE} for none. */

@@ -240,7 +240,7 @@ public final class Resets {
         AdminCommand loss = new AdminCommand(
                 AdminCommand.Kind.REWIND,
                 client.link.host(),
-                "reset lost: the consumer kept its own offset",
+                "reset lost: the consumer kept its own offset (reset=lost)",
                 environment.newId());
         try (AdminChanges.Request request = history.begin(row::equals)) {
             request.set(loss, row, singletonMap(queueId, target), singletonMap(queueId, offset));

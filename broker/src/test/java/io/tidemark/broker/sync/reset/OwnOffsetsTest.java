@@ -137,7 +137,9 @@ class OwnOffsetsTest extends ResetFixture {
         assertThat(status()).isEqualTo("LOST a");
         assertThat(isHeld()).isFalse();
         assertThat(log.lines).singleElement().asString().contains("has ignored the reset", "offset=160");
-        assertThat(Objects.requireNonNull(history.next()).command.reason).startsWith("reset lost");
+        assertThat(Objects.requireNonNull(history.next()).command.reason)
+                .startsWith("reset lost")
+                .endsWith("(reset=lost)");
         passSeconds(3_599);
         assertThat(status()).isEqualTo("LOST a");
         passSeconds(1);

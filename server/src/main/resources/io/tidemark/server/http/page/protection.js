@@ -50,7 +50,7 @@ export function lossCells({brokers, cause, text, problem = text, active = true, 
 
 /** Moves a quoted command at the end of a remedy into a block of its own, unless a shell could read more than plain words in it. */
 function remedyCell(remedy) {
-    const [, text, command] = remedy.match(/^(.*\brun) '(tidemark [\w .=-]+)'\.$/i) ?? [];
+    const [, text, command] = remedy.match(/^(.*) '(tidemark [\w .=-]+)'\.$/) ?? [];
     return command === undefined ? remedy : {text: `${text}:`, command};
 }
 

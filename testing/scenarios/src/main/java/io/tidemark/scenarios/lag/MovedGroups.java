@@ -46,7 +46,7 @@ record MovedGroups(GroupStage groups) {
                         pullAndCommit("ignoring", 95);
                         return events("ignoring");
                     },
-                    List.of("REWIND 20>95 reset lost: the consumer kept its own offset", "RESET 90>20 "));
+                    List.of("REWIND 20>95 reset lost: the consumer kept its own offset (reset=lost)", "RESET 90>20 "));
             groups.statuses()
                     .await(
                             "the cause",
