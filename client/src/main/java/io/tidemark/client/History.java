@@ -163,7 +163,7 @@ public final class History {
                 after -> Request.read(
                         RequestCode.READ_OPERATION, new OperationRequestHeader(revision, after).toFields()),
                 response -> response.is(ErrorKind.NOT_FOUND)
-                        ? new HistoryPage<>(List.of(), 0, 0, !response.remarkHas(OperationRequestHeader.GAP_REMARK), "")
+                        ? new HistoryPage<>(List.of(), 0, 0, !response.hasHistoryGap(), "")
                         : HistoryPage.events(response, ""),
                 HistoryPage::appendEvents,
                 Integer.MAX_VALUE);

@@ -24,6 +24,7 @@ import io.tidemark.core.protocol.SnapshotPartHeader;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
+import io.tidemark.core.report.OlderNotes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,8 +73,11 @@ final class NodeResponse {
         return errorKind() == kind;
     }
 
-    boolean remarkHas(String text) {
-        return String.valueOf(command.remark()).contains(text);
+    /** Returns whether the history of a node that has found no operation has a gap there. */
+    boolean hasHistoryGap() {
+        return command.extFields().get(FieldName.COMPLETE) == null
+                ? OlderNotes.namesGap(String.valueOf(command.remark()))
+                : !command.extFields().flag(FieldName.COMPLETE);
     }
 
     /** Returns whether the response has this code. For RocketMQ's brokers, which send no error kind. */

@@ -12,7 +12,6 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import javax.net.ssl.SSLException;
 
 /** Why a request to a node failed, and what an operator does about it. */
@@ -49,6 +48,10 @@ public enum Diagnosis {
     NOT_PERMITTED(
             "the account may not act for this broker",
             "Add the broker's name to the account's brokers entry on all nodes, in a site with bin/site --brokers."),
+    /** A node up to 0.7.0 has no field that tells the three causes above apart. */
+    DENIED(
+            "the node rejects the broker's account",
+            "Check tidemarkAccount, its secret key, and that the account's brokers entry on the nodes has this broker's name."),
     NO_SPACE(
             "Tidemark's disk is full, or it has reached a limit",
             "Free disk space on the nodes, or raise the limit that is named. 'tidemark cluster status' shows which."),
@@ -69,7 +72,7 @@ public enum Diagnosis {
         this.remedy = remedy;
     }
 
-    /** Classifies a failure by its chain of causes. The JDK tells some of them apart only in their messages. */
+    /** Classifies a failure by the types in its chain of causes. */
     public static Diagnosis of(Throwable failure) {
         if (failure instanceof RejectedException) {
             return ofResponse((RejectedException) failure);
@@ -78,43 +81,40 @@ public enum Diagnosis {
         for (Throwable cause = failure; cause != null && !chain.contains(cause); cause = cause.getCause()) {
             chain.add(cause);
         }
-        String text = chain.toString().toLowerCase(Locale.ROOT);
         if (has(chain, UnknownHostException.class)) {
             return UNKNOWN_NAME;
         } else if (has(chain, SocketTimeoutException.class)) {
             return SILENT;
-        } else if (has(chain, NoRouteToHostException.class) || text.contains("is unreachable")) {
+        } else if (has(chain, NoRouteToHostException.class)) {
             return NO_ROUTE;
         } else if (has(chain, ConnectException.class)) {
-            return text.contains("timed out") ? SILENT : REFUSED;
+            return REFUSED;
         } else if (has(chain, SSLException.class)) {
-            return ofTls(chain, text);
+            return ofTls(chain);
         } else if (has(chain, ProtocolException.class)) {
             return WRONG_PORT;
         }
         return has(chain, EOFException.class) || has(chain, SocketException.class) ? CLOSED : OTHER;
     }
 
-    private static Diagnosis ofTls(List<Throwable> chain, String text) {
+    private static Diagnosis ofTls(List<Throwable> chain) {
         if (has(chain, CertificateExpiredException.class) || has(chain, CertificateNotYetValidException.class)) {
             return EXPIRED;
         } else if (has(chain, CertificateException.class)) {
-            return text.contains("no subject alternative") || text.contains("no name matching")
-                    ? WRONG_HOST
-                    : UNTRUSTED;
-        } else if (text.contains("fatal alert") && (text.contains("certificate") || text.contains("unknown_ca"))) {
+            // The check of the host name comes last, and is the only one that throws no subclass.
+            return endsWith(chain, CertificateException.class) ? WRONG_HOST : UNTRUSTED;
+        } else if (has(chain, CertificateRejectedException.class)) {
             return CLIENT_CERTIFICATE;
         }
-        return text.contains("unrecognized ssl message") ? WRONG_PORT : CLOSED;
+        // A failed handshake has a subclass, and a broken connection has a cause. What remains is a response that is
+        // not TLS.
+        return endsWith(chain, SSLException.class) ? WRONG_PORT : CLOSED;
     }
 
     private static Diagnosis ofResponse(RejectedException rejection) {
-        String remark = String.valueOf(rejection.getMessage());
         switch (rejection.errorKind) {
             case "NO_PERMISSION":
-                return remark.contains("lacks the permission")
-                        ? NOT_PERMITTED
-                        : remark.contains("is not signed") ? UNSIGNED : WRONG_SECRET;
+                return ofDenial(rejection.lacks);
             case "NO_SPACE":
                 return NO_SPACE;
             case "UNAVAILABLE":
@@ -127,6 +127,23 @@ public enum Diagnosis {
             default:
                 return OTHER;
         }
+    }
+
+    private static Diagnosis ofDenial(String lacks) {
+        switch (lacks) {
+            case "account":
+                return UNSIGNED;
+            case "signature":
+                return WRONG_SECRET;
+            case "permission":
+                return NOT_PERMITTED;
+            default:
+                return DENIED;
+        }
+    }
+
+    private static boolean endsWith(List<Throwable> chain, Class<? extends Throwable> exactType) {
+        return chain.get(chain.size() - 1).getClass() == exactType;
     }
 
     private static boolean has(List<Throwable> chain, Class<? extends Throwable> type) {

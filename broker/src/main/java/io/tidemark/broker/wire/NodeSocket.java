@@ -8,18 +8,24 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * thread, and the caller waits for the result with a timeout. After a timeout, the caller closes the connection.
  */
 final class NodeSocket {
+    /** A host rejects a connection within a round trip. A later failure is the timeout of this host's kernel. */
+    private static final long REFUSAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
     private final PluginSettings settings;
     private final InetSocketAddress server;
     private final int round;
@@ -42,6 +51,7 @@ final class NodeSocket {
     private volatile boolean reached;
     private volatile boolean connected;
     private volatile boolean receiving;
+    private volatile boolean closed;
 
     // Accessed only by the I/O thread.
     private @Nullable Session session;
@@ -173,6 +183,9 @@ final class NodeSocket {
         } catch (EOFException e) {
             String hint = opaque == 1 ? " before its first response; check the TLS settings and the node's log" : "";
             throw new IOException("the node closed the connection" + hint, e);
+        } catch (SSLException e) {
+            // A broken connection has a cause, and an alert has none.
+            throw opaque == 1 && e.getCause() == null ? new CertificateRejectedException(e) : e;
         }
     }
 
@@ -181,11 +194,28 @@ final class NodeSocket {
         InetAddress[] addresses = resolve();
         resolving = false;
         socket.setTcpNoDelay(true);
-        socket.connect(new InetSocketAddress(addresses[round % addresses.length], server.getPort()));
+        dial(new InetSocketAddress(addresses[round % addresses.length], server.getPort()));
         reached = true;
         TlsSettings tls = settings.tls;
         Account account = settings.account;
         return new Session(tls == null ? socket : handshake(tls), account == null ? "" : account.readSecretKey());
+    }
+
+    /** Gives each cause of a failure an exception type of its own, which the JDK does not. */
+    private void dial(InetSocketAddress address) throws IOException {
+        long startNanos = System.nanoTime();
+        try {
+            socket.connect(address);
+        } catch (SocketException e) {
+            boolean isLate = System.nanoTime() - startNanos >= REFUSAL_NANOS_MAX;
+            if (closed || e instanceof NoRouteToHostException || (e instanceof ConnectException && !isLate)) {
+                throw e;
+            }
+            IOException typed =
+                    isLate ? new SocketTimeoutException(e.getMessage()) : new NoRouteToHostException(e.getMessage());
+            typed.initCause(e);
+            throw typed;
+        }
     }
 
     private Socket handshake(TlsSettings tls) throws IOException {
@@ -208,6 +238,7 @@ final class NodeSocket {
 
     /** Closes the TCP socket, which ends a blocked read or write. Closing the TLS socket could itself block. */
     void close() {
+        closed = true;
         thread.shutdown();
         try {
             socket.close();

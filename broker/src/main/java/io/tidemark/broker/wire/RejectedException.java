@@ -12,13 +12,21 @@ public final class RejectedException extends IOException {
     /** For how long a busy node has postponed a write that may wait; 0 for any other rejection. */
     public final long postponedMillis;
 
+    /** The response's field {@code lacks}, or "". Nodes up to 0.7.0 send none. */
+    final String lacks;
+
     public RejectedException(String errorKind, String remark) {
         this(errorKind, remark, 0);
     }
 
     public RejectedException(String errorKind, String remark, long postponedMillis) {
+        this(errorKind, remark, postponedMillis, "");
+    }
+
+    RejectedException(String errorKind, String remark, long postponedMillis, String lacks) {
         super(errorKind + ": " + remark);
         this.errorKind = errorKind;
+        this.lacks = lacks;
         this.postponedMillis = postponedMillis;
     }
 

@@ -63,7 +63,11 @@ final class Response {
                         + "tidemarkServers"
                 : "";
         // The message goes to the broker's log, where a line break would start a new record.
-        throw new RejectedException(kind, server + ": " + remark.replaceAll("\\p{Cntrl}", " ") + hint, pauseMillis());
+        throw new RejectedException(
+                kind,
+                server + ": " + remark.replaceAll("\\p{Cntrl}", " ") + hint,
+                pauseMillis(),
+                optionalText("lacks"));
     }
 
     /** Names the error of a server that sends no {@code errorKind}, such as a RocketMQ broker. */

@@ -3,6 +3,7 @@ package io.tidemark.broker.wire;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.core.tls.IdentityFiles;
@@ -46,7 +47,9 @@ class TlsConnectionTest {
             assertThatIOException()
                     .isThrownBy(verifying::describeClaim)
                     .withMessageStartingWith(node.address())
-                    .withMessageContaining("No subject alternative names matching");
+                    .withMessageContaining("No subject alternative names matching")
+                    .extracting(Diagnosis::of)
+                    .isEqualTo(Diagnosis.WRONG_HOST);
             assertThat(lenient.describeClaim().token).isZero();
         }
     }
@@ -61,6 +64,18 @@ class TlsConnectionTest {
             Files.writeString(other, Files.readString(other) + Files.readString(authority.certificate()));
 
             assertThat(tidemark.describeClaim().token).isZero();
+        }
+    }
+
+    @Test
+    void aMissingClientCertificateIsDiagnosed() throws IOException {
+        try (MockNode node = node(nodeIdentity, true);
+                Tidemark tidemark = MockNode.connect(node.address(), trust)) {
+            // The node may also close the connection before the request is written.
+            await().untilAsserted(() -> assertThatIOException()
+                    .isThrownBy(tidemark::describeClaim)
+                    .extracting(Diagnosis::of)
+                    .isEqualTo(Diagnosis.CLIENT_CERTIFICATE));
         }
     }
 

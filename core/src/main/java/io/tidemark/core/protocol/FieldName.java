@@ -74,6 +74,10 @@ public final class FieldName {
     public static final String RAFT = "raft";
     /** {@code false} if an administrative request completed one step and should be sent again. */
     public static final String DONE = "done";
+    /** In a {@code NO_PERMISSION} response, what is missing or wrong: {@code account}, {@code signature} or {@code permission}. */
+    public static final String LACKS = "lacks";
+    /** In a response without an operation, whether the node's history covers the revision. */
+    public static final String COMPLETE = "complete";
 
     /** The revision of the entry that created a broker's claim; 0 if the broker has no claim. */
     public static final String TOKEN = "token";

@@ -105,6 +105,7 @@ public final class AccessControl {
             if (present.find(Caller.ANONYMOUS).isEmpty()) {
                 throw new NoPermissionException(
                         connection,
+                        "account",
                         "the request is not signed, and this node requires an account: " + FieldName.ACCESS_KEY
                                 + " and " + FieldName.SIGNATURE + " are missing or empty");
             }
@@ -113,6 +114,7 @@ public final class AccessControl {
         if (!present.hasSigned(accessKey, request)) {
             throw new NoPermissionException(
                     connection,
+                    "signature",
                     FieldName.ACCESS_KEY + "=" + InvalidFieldException.shown(accessKey)
                             + ": unknown account or wrong secret key");
         }
@@ -137,6 +139,7 @@ public final class AccessControl {
                         && account.get().isDenied(need.topic(), need.group());
                 throw new NoPermissionException(
                         caller,
+                        caller.isAnonymous() ? "account" : "permission",
                         "account=" + caller.account() + " lacks the permission " + need
                                 + (denied ? "; a DENY entry forbids all or part of it" : ""));
             }

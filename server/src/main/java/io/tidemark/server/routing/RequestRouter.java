@@ -1,6 +1,8 @@
 package io.tidemark.server.routing;
 
+import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.server.access.AccessControl;
@@ -98,7 +100,10 @@ public final class RequestRouter {
         } catch (NoPermissionException e) {
             audit.rejected(served, e.caller(), e.remark());
             access.rejections().add(request, e);
-            exchange.fail(ErrorKind.NO_PERMISSION, e.remark());
+            exchange.fail(
+                    ErrorKind.NO_PERMISSION,
+                    e.remark(),
+                    AnswerHeader.error(ErrorKind.NO_PERMISSION).toFields().with(FieldName.LACKS, e.lacks()));
         } catch (RuntimeException e) {
             fail(route, exchange, e);
         }

@@ -204,7 +204,9 @@ public final class HistoryHandlers {
                     "history has no change at revision=" + header.revision()
                             + (page.complete() ? "" : OperationRequestHeader.GAP_REMARK)
                             + "; see 'tidemark offsets history' for the recorded changes",
-                    AnswerHeader.notFound(revision, false));
+                    AnswerHeader.notFound(revision, false)
+                            .toFields()
+                            .with(FieldName.COMPLETE, Boolean.toString(page.complete())));
         } else if (!access.allows(exchange.caller(), () -> needs(page.items()))) {
             // The remark names no topic or group, because the sender may not learn what the operation changed.
             exchange.fail(
