@@ -218,14 +218,18 @@ final class Calls {
     }
 
     Call<ClusterStatus> clusterStatus() {
-        return survey(false, ClusterReport::status);
+        return survey(false, survey -> survey.report().status());
     }
 
     Call<ClusterReport> clusterReport() {
-        return survey(true, report -> report);
+        return survey(true, ClusterSurvey::report);
     }
 
-    private <T> Call<T> survey(boolean allMembers, Function<ClusterReport, T> part) {
+    Call<ClusterSurvey> clusterSurvey(boolean allMembers) {
+        return survey(allMembers, survey -> survey);
+    }
+
+    private <T> Call<T> survey(boolean allMembers, Function<ClusterSurvey, T> part) {
         return new Call<>(1, options.deadline(), false, until -> {
             StatusSurvey survey = new StatusSurvey(route, loop, allMembers);
             loop.execute(() -> survey.start(until));

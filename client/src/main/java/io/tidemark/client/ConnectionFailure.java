@@ -1,5 +1,6 @@
 package io.tidemark.client;
 
+import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
@@ -11,6 +12,7 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -18,9 +20,6 @@ import javax.net.ssl.SSLHandshakeException;
 final class ConnectionFailure {
 
     private static final String CLIENT_PORT = "the node's client port (listenPort)";
-
-    /** The TLS alerts with which a server rejects a client's certificate or the lack of one. */
-    private static final List<String> CERTIFICATE_ALERTS = List.of("certificate", "unknown_ca");
 
     /** The texts of EAI_AGAIN in glibc and musl. Java has no other way to tell it from a name that does not exist. */
     private static final List<String> NO_NAME_SERVER = List.of("Temporary failure in name resolution", "Try again");
@@ -31,7 +30,7 @@ final class ConnectionFailure {
     static String notConnected(ServerAddress address, Throwable failure) {
         String what = "cannot connect to " + address;
         if (has(failure, UnknownHostException.class)) {
-            return NO_NAME_SERVER.stream().anyMatch(reason(failure)::endsWith)
+            return lacksNameServer(failure)
                     ? lateLookup(address, "timed out or failed temporarily")
                     : what + " (unknown host): check the host name and the DNS server";
         }
@@ -39,6 +38,16 @@ final class ConnectionFailure {
         return has(failure, ConnectException.class)
                 ? what + ": check that a node runs there and listens on this port"
                 : what;
+    }
+
+    /** Returns whether a lookup failed temporarily. The result may choose only the words of a message. */
+    static boolean lacksNameServer(Throwable failure) {
+        return has(failure, UnknownHostException.class)
+                && NO_NAME_SERVER.stream().anyMatch(reason(failure)::endsWith);
+    }
+
+    static boolean isTimeout(Throwable failure) {
+        return has(failure, TimeoutException.class) || has(failure, ConnectTimeoutException.class);
     }
 
     /** Describes a name lookup that got no response, which says nothing about the node. */
@@ -57,7 +66,7 @@ final class ConnectionFailure {
                     + "tls.server.mode=disabled, turn TLS off in the client (no --tls options);"
                     + " otherwise its log has the reason";
         }
-        return what + " (" + reason(failure) + ")" + certificateRemedy(failure);
+        return what + " (" + reason(failure) + ")" + certificateRemedy(failure, "check whether ");
     }
 
     /**
@@ -71,7 +80,7 @@ final class ConnectionFailure {
         }
         String what = "the connection to " + address + " broke before the response (";
         if (has(failure, SSLHandshakeException.class)) {
-            return what + "TLS handshake failed: " + reason(failure) + ")" + certificateRemedy(failure);
+            return what + "TLS handshake failed: " + reason(failure) + ")" + certificateRemedy(failure, "");
         }
         what += Objects.toString(failure.getMessage(), "it was closed") + ")";
         return mayNeedTls && isClosed(failure)
@@ -92,7 +101,8 @@ final class ConnectionFailure {
         return "cannot use " + address + " (" + failure.getMessage() + "): connect to " + CLIENT_PORT;
     }
 
-    private static String certificateRemedy(Throwable failure) {
+    /** @param doubt precedes the advice for a node's alert. After a complete handshake, only the client's certificate causes one */
+    private static String certificateRemedy(Throwable failure, String doubt) {
         if (has(failure, CertificateExpiredException.class) || has(failure, CertificateNotYetValidException.class)) {
             return ": the node's certificate is expired or not yet valid; renew it, or check the clock";
         } else if (has(failure, CertPathBuilderException.class) || has(failure, CertPathValidatorException.class)) {
@@ -100,8 +110,8 @@ final class ConnectionFailure {
                     + " (--tls-ca, TlsOptions.trusting in Java)";
         } else if (has(failure, CertificateException.class)) {
             return ": the node's certificate does not match this address; use a host that its subjectAltName lists";
-        } else if (CERTIFICATE_ALERTS.stream().anyMatch(reason(failure)::contains)) {
-            return ": the node requires a client certificate from a CA that it trusts"
+        } else if (has(failure, SSLHandshakeException.class)) {
+            return ": " + doubt + "the node requires a client certificate from a CA that it trusts"
                     + " (--tls-cert and --tls-key, TlsOptions.withCertificate in Java)";
         }
         return "";

@@ -146,9 +146,14 @@ final class Connector {
     /** Describes the timeout of an attempt that has no TCP connection yet. Only for the network thread. */
     UnavailableException notReached(ServerAddress address, String timedOut) {
         Throwable late = new ConnectTimeoutException(timedOut);
-        return names.isLookingUp(address.host())
+        return isLookingUp(address)
                 ? new UnavailableException(ConnectionFailure.lateLookup(address, timedOut), late)
                 : notConnected(address, late);
+    }
+
+    /** Only for the network thread. */
+    boolean isLookingUp(ServerAddress address) {
+        return names.isLookingUp(address.host());
     }
 
     private static UnavailableException notConnected(ServerAddress address, Throwable why) {

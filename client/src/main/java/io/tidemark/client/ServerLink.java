@@ -102,6 +102,14 @@ final class ServerLink {
                 : otherwise;
     }
 
+    /** Classifies the failure of a request that has just ended. */
+    ClusterSurvey.Failure classify(Throwable cause) {
+        boolean timedOut = ConnectionFailure.isTimeout(cause);
+        boolean isLookupLate =
+                (timedOut && !reached && connector.isLookingUp(address)) || ConnectionFailure.lacksNameServer(cause);
+        return new ClusterSurvey.Failure(timedOut || isLookupLate, isLookupLate, !reached);
+    }
+
     void inSearch(boolean awaited) {
         inSearch = awaited;
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +30,10 @@ final class StatusSurvey {
 
     private final Route route;
     private final EventLoop loop;
-    private final CompletableFuture<ClusterReport> result = new CompletableFuture<>();
+    private final CompletableFuture<ClusterSurvey> result = new CompletableFuture<>();
     private final Map<ServerLink, NodeReport> reports = new LinkedHashMap<>();
     private final Map<ServerAddress, String> versions = new HashMap<>();
+    private final Map<ServerAddress, ClusterSurvey.Failure> failures = new HashMap<>();
     private final Set<ServerLink> pending = new HashSet<>();
     private final boolean allMembers;
     private boolean started;
@@ -50,14 +52,14 @@ final class StatusSurvey {
         this.deadlineNanos = deadlineNanos;
         graceNanos = (deadlineNanos - System.nanoTime()) / 10;
         ScheduledFuture<?> deadline = loop.schedule(this::end, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-        CompletableFuture<ClusterReport> unused = result.whenComplete((status, failure) -> deadline.cancel(false));
+        CompletableFuture<ClusterSurvey> unused = result.whenComplete((status, failure) -> deadline.cancel(false));
         route.links().forEach(this::ask);
         started = true; // only now, so that an immediate response cannot finish the survey early
         endIfComplete();
     }
 
     /** Thread-safe. */
-    CompletableFuture<ClusterReport> result() {
+    CompletableFuture<ClusterSurvey> result() {
         return result;
     }
 
@@ -71,6 +73,9 @@ final class StatusSurvey {
                         link, Math.max(1, deadlineNanos - System.nanoTime()))
                 .whenComplete(FaultLog.logging((found, failure) -> {
                     reports.put(link, report(link.address(), found, failure));
+                    if (failure != null) {
+                        failures.put(link.address(), link.classify(failure));
+                    }
                     if (found != null && !found.version().isEmpty()) {
                         versions.put(link.address(), found.version());
                     }
@@ -137,12 +142,15 @@ final class StatusSurvey {
     }
 
     private void end() {
-        pending.forEach(link -> reports.put(link, late(link)));
+        for (ServerLink link : pending) {
+            reports.put(link, late(link));
+            failures.put(link.address(), link.classify(new TimeoutException()));
+        }
         List<NodeReport> nodes = reports.entrySet().stream()
                 .filter(report -> !isOtherNameOfGiven(report.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-        result.complete(new ClusterReport(new ClusterStatus(nodes, unheard()), versions));
+        result.complete(new ClusterSurvey(new ClusterReport(new ClusterStatus(nodes, unheard()), versions), failures));
     }
 
     /** Returns whether this discovered address belongs to a server that has responded under a configured address. */

@@ -587,6 +587,20 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
+     * As {@link #clusterReport}, and classifies each failure, whose text in {@link NodeReport#failure} is only for people.
+     *
+     * @param allMembers false to query only the nodes that {@link #clusterStatus} queries
+     */
+    public ClusterSurvey clusterSurvey(boolean allMembers) throws TidemarkException {
+        return admission.await(calls.clusterSurvey(allMembers));
+    }
+
+    /** As {@link #clusterSurvey}, without blocking. */
+    public CompletableFuture<ClusterSurvey> clusterSurveyAsync(boolean allMembers) {
+        return admission.start(() -> calls.clusterSurvey(allMembers));
+    }
+
+    /**
      * Makes one node write its snapshot, including {@code consumerOffset.json}, now.
      *
      * <pre>{@code

@@ -9,6 +9,7 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.client.ClusterReport;
 import io.tidemark.client.ClusterStatus;
+import io.tidemark.client.ClusterSurvey;
 import io.tidemark.client.NodeReport;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.NodeStatusBody;
@@ -65,12 +66,12 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws TidemarkException, IOException {
-        ClusterReport report = servers.clusterReport();
-        ClusterStatus cluster = report.status();
+        ClusterSurvey survey = servers.clusterSurvey();
+        ClusterStatus cluster = survey.report().status();
         try (RowPrinter rows = output.rows(terminal, columns())) {
             Set<String> shown = new HashSet<>();
             for (NodeReport node : cluster.nodes()) {
-                print(rows, node, report, shown);
+                print(rows, node, survey, shown);
             }
             for (Member member : cluster.unheard()) {
                 if (!shown.contains(member.name())) {
@@ -95,7 +96,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         }
         if (output.forPeople()) {
             terminal.say(leader.map(found -> found.name() + " leads cluster " + found.clusterId() + ".")
-                    .orElseGet(() -> whyNoLeader(cluster)));
+                    .orElseGet(() -> whyNoLeader(survey)));
         }
         return leader.isPresent() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
     }
@@ -144,10 +145,10 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 : Optional.of(SplitCluster.warning(others));
     }
 
-    private String whyNoLeader(ClusterStatus cluster) {
-        long late = cluster.nodes().stream().filter(NodeFailures::isLate).count();
-        long unresolved =
-                cluster.nodes().stream().filter(NodeFailures::isLookupLate).count();
+    private String whyNoLeader(ClusterSurvey survey) {
+        ClusterStatus cluster = survey.report().status();
+        long late = cluster.nodes().stream().filter(survey::isLate).count();
+        long unresolved = cluster.nodes().stream().filter(survey::isLookupLate).count();
         if (unresolved > 0) {
             return "no leader has responded, and the name lookup timed out for " + ChangePlan.count(unresolved, "node")
                     + ", which may be running. Check the DNS server, or raise --answer-timeout.";
@@ -166,7 +167,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
     }
 
     /** Prints the row of a queried node and adds its name to {@code shown}. */
-    private void print(RowPrinter rows, NodeReport node, ClusterReport report, Set<String> shown) throws IOException {
+    private void print(RowPrinter rows, NodeReport node, ClusterSurvey survey, Set<String> shown) throws IOException {
+        ClusterReport report = survey.report();
         ClusterStatus cluster = report.status();
         if (node.status().isEmpty()) {
             String address = node.address().toString();
@@ -177,8 +179,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     .orElseGet(() -> servers.nameOf(node));
             // A member may have been queried at both its given and its advertised address.
             if (shown.add(name)) {
-                boolean late = output.forPeople() && NodeFailures.isLate(node);
-                String trouble = late && !NodeFailures.isLookupLate(node)
+                boolean late = output.forPeople() && survey.isLate(node);
+                String trouble = late && !survey.isLookupLate(node)
                         ? "did not respond in time, and may be running"
                         : node.failure();
                 row(rows, null, List.of(trouble), name, late ? "NO RESPONSE" : "DOWN", address, null, null, null, null);

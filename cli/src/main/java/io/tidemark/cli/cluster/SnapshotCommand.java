@@ -9,6 +9,7 @@ import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.ClusterStatus;
+import io.tidemark.client.ClusterSurvey;
 import io.tidemark.client.NodeReport;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
@@ -64,13 +65,11 @@ public final class SnapshotCommand implements Callable<Integer> {
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         int exitCode = ExitCode.DONE;
         try (TidemarkClient client = servers.client()) {
-            List<NodeReport> nodes = chosen(
-                    name.isEmpty()
-                            ? client.clusterStatus()
-                            : client.clusterReport().status());
+            ClusterSurvey survey = client.clusterSurvey(name.isPresent());
+            List<NodeReport> nodes = chosen(survey.report().status());
             try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
                 for (NodeReport node : nodes) {
-                    exitCode = Math.max(exitCode, write(client, node, rows));
+                    exitCode = Math.max(exitCode, write(client, survey, node, rows));
                 }
             }
         }
@@ -94,9 +93,10 @@ public final class SnapshotCommand implements Callable<Integer> {
         return named;
     }
 
-    private int write(TidemarkClient client, NodeReport node, RowPrinter rows) throws IOException {
+    private int write(TidemarkClient client, ClusterSurvey survey, NodeReport node, RowPrinter rows)
+            throws IOException {
         ServerAddress address = node.address();
-        if (NodeFailures.isUnreachable(node)) {
+        if (survey.isUnreachable(node)) {
             // A second attempt would make the other nodes wait.
             rows.row(servers.nameOf(node), address.toString(), null, node.failure());
             return ExitCode.UNAVAILABLE;

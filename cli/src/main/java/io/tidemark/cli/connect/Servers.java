@@ -4,8 +4,8 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.exit.FileFailure;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.client.ClusterReport;
 import io.tidemark.client.ClusterStatus;
+import io.tidemark.client.ClusterSurvey;
 import io.tidemark.client.Credentials;
 import io.tidemark.client.NodeReport;
 import io.tidemark.client.ServerAddress;
@@ -111,14 +111,14 @@ public final class Servers {
 
     /** Asks all nodes for their status, and waits for a slow one as long as {@code --answer-timeout} allows. */
     public ClusterStatus clusterStatus() throws TidemarkException {
-        return clusterReport().status();
+        return clusterSurvey().report().status();
     }
 
-    /** As {@link #clusterStatus}, with the version of each node. */
-    public ClusterReport clusterReport() throws TidemarkException {
+    /** As {@link #clusterStatus}, with the version or the kind of failure of each node. */
+    public ClusterSurvey clusterSurvey() throws TidemarkException {
         // A status request times out after half of silenceMax at the earliest.
         try (TidemarkClient client = client(addresses(), answerTimeout.multipliedBy(2))) {
-            return client.clusterReport();
+            return client.clusterSurvey(true);
         }
     }
 

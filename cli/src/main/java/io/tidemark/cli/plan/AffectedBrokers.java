@@ -162,8 +162,9 @@ public final class AffectedBrokers {
 
     /** Returns why a request to a broker has failed. */
     public static String failure(Exception cause) {
-        // The client's remedy follows the cause in parentheses, and is meant for Tidemark's nodes.
-        return String.valueOf(cause.getMessage()).replaceFirst("\\): (if the|the|check that a) node.*", ")");
+        // A connection's failure has its cause in parentheses. The remedy after them is meant for Tidemark's nodes.
+        String message = String.valueOf(cause.getMessage());
+        return cause.getCause() == null ? message : message.replaceFirst("\\): .*", ")");
     }
 
     /** Prints when and how the change reaches the brokers that use the plug-in, unless the plan has an objection. */
