@@ -103,7 +103,7 @@ final class NodeProcess {
             code = NodeExitCode.UNEXPECTED;
         }
         ended.complete(code);
-        LOG.info("the node has stopped, exit code {} {}", code.code(), code);
+        LOG.info("the node has stopped, exitCode={} {}", code.code(), code);
         return code;
     }
 

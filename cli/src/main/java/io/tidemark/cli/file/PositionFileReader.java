@@ -89,9 +89,8 @@ public final class PositionFileReader {
             List<Position> positions = positions(name, file.table(), "");
             return new PositionFile(FileFormat.tidemark, true, positions, new RefusedEntries(), List.of());
         } catch (SnapshotFormatException e) {
-            String remedy = e.problem().contains("crc32c") && !edited
-                    ? ". If you edited it, use 'tidemark offsets import --edited'"
-                    : "";
+            String remedy =
+                    e.failsChecksum() && !edited ? ". If you edited it, use 'tidemark offsets import --edited'" : "";
             throw unusable(name, e.problem() + remedy, e);
         } catch (NotTextException e) {
             throw unusable(name, CorruptFile.problem(name, e), e);

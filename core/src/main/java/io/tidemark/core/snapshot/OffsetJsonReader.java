@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.tidemark.core.file.Excerpt;
 import io.tidemark.core.file.NotTextException;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A streaming reader for offset files. Its errors include the file name, line and column. Not thread-safe. */
@@ -49,7 +51,12 @@ final class OffsetJsonReader implements Closeable {
     /** The parser's input, if the reader is strict. */
     private final @Nullable SnapshotLines lines;
 
-    private OffsetJsonReader(Path file, String advice, JsonParser json, @Nullable SnapshotLines lines) {
+    /** Whether the parser has read past the end. Jackson has an exception type for only some truncations. */
+    private final BooleanSupplier exhausted;
+
+    private OffsetJsonReader(
+            Path file, String advice, JsonParser json, @Nullable SnapshotLines lines, BooleanSupplier exhausted) {
+        this.exhausted = exhausted;
         this.lines = lines;
         this.file = file;
         this.advice = advice;
@@ -60,7 +67,7 @@ final class OffsetJsonReader implements Closeable {
     static OffsetJsonReader strict(Path file, String advice) throws IOException {
         SnapshotLines bytes = new SnapshotLines(Files.newInputStream(file));
         try {
-            return new OffsetJsonReader(file, advice, STRICT.createParser(bytes), bytes);
+            return new OffsetJsonReader(file, advice, STRICT.createParser(bytes), bytes, bytes::isExhausted);
         } catch (CharConversionException e) {
             bytes.close();
             throw new SnapshotFormatException(file, "the file is not valid UTF-8", advice, e);
@@ -74,7 +81,8 @@ final class OffsetJsonReader implements Closeable {
      */
     static OffsetJsonReader lenient(Path file, String advice) throws IOException {
         try {
-            return new OffsetJsonReader(file, advice, LENIENT.createParser(TextFile.open(file)), null);
+            EndAwareReader text = new EndAwareReader(TextFile.open(file));
+            return new OffsetJsonReader(file, advice, LENIENT.createParser(text), null, text::isExhausted);
         } catch (NotTextException e) {
             throw new SnapshotFormatException(file, CorruptFile.problem(file, e), advice, e);
         }
@@ -104,7 +112,8 @@ final class OffsetJsonReader implements Closeable {
         String message = String.valueOf(failure.getOriginalMessage());
         if (failure instanceof StreamConstraintsException) {
             return "a name or value is too long, or objects are nested too deeply";
-        } else if (message.startsWith("Unexpected end-of-input")) {
+        } else if (failure instanceof JsonEOFException
+                || (exhausted.getAsBoolean() && !json.getParsingContext().inRoot())) {
             return CorruptFile.problem(file, "the file is truncated");
         }
         int end = PARSER_DETAILS.stream()

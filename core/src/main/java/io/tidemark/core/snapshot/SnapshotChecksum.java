@@ -32,7 +32,7 @@ final class SnapshotChecksum {
                     ? OptionalInt.empty()
                     : SnapshotTrailer.decode(trailer(channel, bytes - SnapshotTrailer.BYTES));
             if (expected.isEmpty()) {
-                throw new SnapshotFormatException(
+                throw SnapshotFormatException.ofChecksum(
                         file,
                         "bytes=" + bytes
                                 + " and no crc32c trailer; the file is truncated, was modified, or "
@@ -42,7 +42,7 @@ final class SnapshotChecksum {
             int actual = crc32c(channel, bytes - SnapshotTrailer.BYTES);
             if (actual != expected.getAsInt()) {
                 HexFormat hex = HexFormat.of();
-                throw new SnapshotFormatException(
+                throw SnapshotFormatException.ofChecksum(
                         file,
                         "crc32c=" + hex.toHexDigits(expected.getAsInt()) + " is in the trailer, but the file's bytes="
                                 + bytes + " have crc32c=" + hex.toHexDigits(actual)

@@ -14,15 +14,31 @@ public final class SnapshotFormatException extends IOException {
 
     private final String file;
     private final String problem;
+    private final boolean failsChecksum;
 
     SnapshotFormatException(Path file, String problem, String advice) {
         this(file, problem, advice, null);
     }
 
     SnapshotFormatException(Path file, String problem, String advice, @Nullable Throwable cause) {
+        this(file, problem, advice, cause, false);
+    }
+
+    private SnapshotFormatException(
+            Path file, String problem, String advice, @Nullable Throwable cause, boolean failsChecksum) {
         super("file=" + file + ": " + problem + "; " + advice, cause);
         this.file = file.toString();
         this.problem = problem;
+        this.failsChecksum = failsChecksum;
+    }
+
+    static SnapshotFormatException ofChecksum(Path file, String problem, String advice) {
+        return new SnapshotFormatException(file, problem, advice, null, true);
+    }
+
+    /** Returns whether the file's checksum is missing or wrong, as it is after an edit. */
+    public boolean failsChecksum() {
+        return failsChecksum;
     }
 
     /** Returns the rejected file. */

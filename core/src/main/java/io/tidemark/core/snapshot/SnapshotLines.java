@@ -40,6 +40,7 @@ final class SnapshotLines extends InputStream {
     private int position;
     private int end;
     private boolean ended;
+    private boolean exhausted;
 
     /** The place of the scan within a line. */
     private int at;
@@ -52,6 +53,11 @@ final class SnapshotLines extends InputStream {
 
     SnapshotLines(InputStream in) {
         this.in = in;
+    }
+
+    /** Returns whether Jackson has asked for more bytes than there are. */
+    boolean isExhausted() {
+        return exhausted;
     }
 
     long delivered() {
@@ -73,6 +79,7 @@ final class SnapshotLines extends InputStream {
         } else if (length > 0) {
             fill();
             if (position == end) {
+                exhausted = true;
                 return -1;
             }
             int most = Math.min(length, end - position);

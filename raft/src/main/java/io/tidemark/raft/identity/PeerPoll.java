@@ -50,6 +50,9 @@ final class PeerPoll {
     /** Why a configured peer gave no usable response to the last poll, by node id. */
     private final Map<String, String> problems = new ConcurrentSkipListMap<>();
 
+    /** The peers whose problem is a timeout. */
+    private final Set<String> timedOut = ConcurrentHashMap.newKeySet();
+
     private boolean hasOpenCalls;
     private long lastLineNanos = System.nanoTime() - BETWEEN_LINES.toNanos() + TimeUnit.SECONDS.toNanos(2);
 
@@ -94,7 +97,7 @@ final class PeerPoll {
 
     /** Whether any peer has neither responded to the last poll nor refused it. */
     boolean hasTimedOut() {
-        return hasOpenCalls || problems.values().stream().anyMatch(problem -> problem.endsWith(CallFailure.TIMED_OUT));
+        return hasOpenCalls || !timedOut.isEmpty();
     }
 
     private void ask(Endpoint address, HelloRequest request, CountDownLatch open, Consumer<HelloReply> onResponse) {
@@ -113,11 +116,17 @@ final class PeerPoll {
         settings.peers().forEach((nodeId, configured) -> {
             if (configured.equals(address)) {
                 problems.put(nodeId, nodeId + " at " + address + ": " + CallFailure.reason(error));
+                if (CallFailure.isTimeout(error)) {
+                    timedOut.add(nodeId);
+                } else {
+                    timedOut.remove(nodeId);
+                }
             }
         });
     }
 
     private void named(String nodeId, Endpoint address, HelloReply reply, Map<String, HelloReply> replies) {
+        timedOut.remove(nodeId);
         if (reply.nodeId().equals(nodeId)) {
             problems.remove(nodeId);
             replies.put(nodeId, reply);

@@ -1,6 +1,7 @@
 package io.tidemark.raft.read;
 
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.error.RaftError;
 import io.tidemark.core.offset.OffsetTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +122,9 @@ final class ReadRound {
 
     private static String describe(Status failure) {
         String rejected = "the ReadIndex request failed (" + failure.getErrorMsg() + ")";
-        // JRaft uses the same error code for other failures, so only the message shows that this node is lagging.
-        return rejected.contains("maxReadIndexLag") ? "this node was too far behind its leader" : rejected;
+        // JRaft has no code of its own for a lagging node.
+        return failure.getRaftError() == RaftError.UNKNOWN
+                ? rejected + "; this node may be too far behind its leader"
+                : rejected;
     }
 }

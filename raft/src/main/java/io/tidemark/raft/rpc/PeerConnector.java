@@ -12,10 +12,12 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -109,6 +111,9 @@ final class PeerConnector extends RpcConnectionFactory {
                 connecting.addListener(done -> {
                     if (done.isSuccess()) {
                         established(connecting.channel());
+                    } else if (done.cause() instanceof ConnectTimeoutException late) {
+                        // Netty's type extends that of a rejected connection.
+                        fail(new SocketTimeoutException(late.getMessage()));
                     } else {
                         fail(done.cause());
                     }

@@ -13,6 +13,7 @@ import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.testkit.SilentPort;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,5 +145,14 @@ class SilentPeerTest {
         SilentPort port = new SilentPort(0);
         resources.add(port);
         return new Endpoint(own.getIp(), port.port());
+    }
+
+    @Test
+    void failureSaysWhetherTheConnectionWasRejectedOrTheResponseWasLate() throws IOException {
+        ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        resources.add(mute);
+
+        assertThat(reason(new Endpoint(own.getIp(), mute.getLocalPort()))).isEqualTo(CallFailure.TIMED_OUT);
+        assertThat(reason(Ports.free(1).get(0))).isEqualTo("connection refused");
     }
 }

@@ -316,7 +316,9 @@ final class HistoryWriter implements AutoCloseable {
         return status != null
                 && (status.getCode() == Status.Code.Corruption
                         || status.getCode() == Status.Code.InvalidArgument
-                        || String.valueOf(status.getState()).contains("No such file"));
+                        // A missing file has the subcode PathNotFound, which RocksDB's Java binding lacks.
+                        || (status.getCode() == Status.Code.IOError
+                                && status.getSubCode() == Status.SubCode.Undefined));
     }
 
     private void warn(String subject, String text) {
