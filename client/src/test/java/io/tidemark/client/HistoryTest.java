@@ -10,6 +10,7 @@ import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.EventsBody;
+import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.HistoryPartHeader;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -116,6 +117,25 @@ class HistoryTest {
                 .extracting(HistoryEvent::revision)
                 .containsExactly(8L, 9L);
         assertThat(client.history().operation(3).items()).isEmpty();
+    }
+
+    @Test
+    void aGapIsReadFromItsFieldOrFromTheRemarkOfAnOlderNode() throws Exception {
+        ExtFields older = AnswerHeader.notFound(10, false).toFields();
+        String gap = "history has no change at revision=3, and this node's history is incomplete there; see";
+
+        assertThat(isCompleteWithoutOperation("other words", older.with("complete", "false")))
+                .isFalse();
+        assertThat(isCompleteWithoutOperation(gap, older.with("complete", "true")))
+                .isTrue();
+        assertThat(isCompleteWithoutOperation(gap, older)).isFalse();
+        assertThat(isCompleteWithoutOperation("other words", older)).isTrue();
+    }
+
+    private boolean isCompleteWithoutOperation(String remark, ExtFields fields) throws TidemarkException {
+        script.respond((request, peer) ->
+                peer.send(RemotingCommand.response(request, ErrorKind.NOT_FOUND.code(), remark, fields)));
+        return client.history().operation(3).complete();
     }
 
     @Test

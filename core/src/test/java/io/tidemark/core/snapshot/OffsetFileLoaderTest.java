@@ -60,6 +60,18 @@ class OffsetFileLoaderTest {
     }
 
     @Test
+    void aRocketMqFileIsCalledTruncatedWhereverItEndsAndOnlyThen() throws IOException {
+        String whole = "{\"offsetTable\": {\"orders@billing\":{0:15, 1:2}, \"orders@audit\":{0:7}}}";
+        for (int length = 1; length < whole.length(); length++) {
+            assertThat(rejection(write(whole.substring(0, length))).problem())
+                    .as("length=" + length)
+                    .contains("the file is truncated");
+        }
+        assertThat(rejection(write(whole.replace("0:7", "0;7"))).problem()).contains("invalid JSON");
+        assertThat(rejection(write(whole + " rest")).problem()).contains("invalid JSON");
+    }
+
+    @Test
     void changedDigitInATidemarkFileFailsTheChecksum() throws IOException {
         String changed = Files.readString(OURS).replaceFirst(":250", ":251");
 

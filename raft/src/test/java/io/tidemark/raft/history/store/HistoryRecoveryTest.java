@@ -30,6 +30,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rocksdb.Env;
@@ -133,7 +134,20 @@ class HistoryRecoveryTest extends HistoryFixture {
         assertRebuiltAfterCorrupting(name -> name.startsWith("MANIFEST"));
     }
 
+    @Test
+    void aStoreThatLacksAFileIsReportedAndRebuilt() throws IOException {
+        assertRebuiltAfter(name -> name.startsWith("MANIFEST"), Files::delete);
+    }
+
     private void assertRebuiltAfterCorrupting(Predicate<String> chosen) throws IOException {
+        assertRebuiltAfter(chosen, file -> {
+            byte[] bytes = Files.readAllBytes(file);
+            bytes[20] ^= 1;
+            Files.write(file, bytes);
+        });
+    }
+
+    private void assertRebuiltAfter(Predicate<String> chosen, ThrowingConsumer<Path> fault) throws IOException {
         appendReset();
         SimulatedNode peer = replay(node());
         SimulatedNode node = replay(node());
@@ -142,9 +156,7 @@ class HistoryRecoveryTest extends HistoryFixture {
         try (Stream<Path> files = Files.list(node.root.resolve("history"))) {
             for (Path file : files.filter(path -> chosen.test(path.getFileName().toString()))
                     .toList()) {
-                byte[] bytes = Files.readAllBytes(file);
-                bytes[20] ^= 1;
-                Files.write(file, bytes);
+                fault.accept(file);
             }
         }
         node.reachable = List.of(peer);

@@ -161,6 +161,10 @@ class HistoryRequestsTest extends AccountFixture {
         history.events.add(event(1, true, BILLING));
 
         assertThat(errorOf(ops.call(RequestCode.READ_OPERATION, "revision=2"))).isEqualTo(ErrorKind.NOT_FOUND);
+        assertThat(ops.call(RequestCode.READ_OPERATION, "revision=2")
+                        .extFields()
+                        .get("complete"))
+                .isEqualTo("true");
         assertThat(EventsBody.decode(ops.call(RequestCode.READ_OPERATION, "revision=1")
                                 .body())
                         .complete())
