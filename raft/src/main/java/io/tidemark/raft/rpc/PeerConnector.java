@@ -47,6 +47,9 @@ final class PeerConnector extends RpcConnectionFactory {
     /** The open connections, and those that are being opened. */
     private final Map<Endpoint, Link> links = new ConcurrentHashMap<>();
 
+    /** The address of each peer's last failed attempt. The next attempts go to the address after it. */
+    private final Map<Endpoint, InetAddress> failed = new ConcurrentHashMap<>();
+
     private volatile boolean closed;
 
     PeerConnector(Configuration bolt, PeerNames names) {
@@ -101,7 +104,7 @@ final class PeerConnector extends RpcConnectionFactory {
         void open(Duration timeout) {
             try {
                 // The address carries the host's name, against which TLS checks the certificate.
-                address = names.address(peer.getIp());
+                address = names.address(peer.getIp(), failed.get(peer));
                 ChannelFuture connecting = bootstrap
                         .clone()
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(timeout.toMillis()))
@@ -149,6 +152,10 @@ final class PeerConnector extends RpcConnectionFactory {
         }
 
         private void fail(Throwable cause) {
+            InetAddress tried = address;
+            if (tried != null) {
+                failed.put(peer, tried);
+            }
             links.remove(peer, this);
             opened.completeExceptionally(new ConnectionFailureException("cannot connect to " + peer, cause));
         }

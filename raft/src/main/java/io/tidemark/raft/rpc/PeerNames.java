@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,10 +60,14 @@ final class PeerNames {
         listeners.add(listener);
     }
 
-    /** Returns the host's last good address, and starts a lookup if one is due. Never blocks. */
-    InetAddress address(String host) throws UnknownHostException {
+    /**
+     * Returns one of the host's last good addresses, and starts a lookup if one is due. Never blocks.
+     *
+     * @param failed the address to which the last attempt failed, or null. A node listens on only one of its name's addresses
+     */
+    InetAddress address(String host, @Nullable InetAddress failed) throws UnknownHostException {
         refresh(host);
-        return name(host).address();
+        return name(host).address(failed);
     }
 
     /** Starts a lookup if one is due. Never blocks. */
@@ -99,7 +104,7 @@ final class PeerNames {
             this.lookedUp = literal ? CompletableFuture.completedFuture(true) : new CompletableFuture<>();
         }
 
-        synchronized InetAddress address() throws UnknownHostException {
+        synchronized InetAddress address(@Nullable InetAddress failed) throws UnknownHostException {
             if (literal) {
                 return InetAddress.getByName(host);
             }
@@ -107,7 +112,7 @@ final class PeerNames {
                 throw new UnknownHostException(
                         failing ? "the name does not resolve" : "the DNS resolver has not responded");
             }
-            return addresses.get(0);
+            return addresses.get(failed == null ? 0 : (addresses.indexOf(failed) + 1) % addresses.size());
         }
 
         synchronized void refresh() {

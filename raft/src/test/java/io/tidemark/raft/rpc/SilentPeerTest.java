@@ -13,7 +13,9 @@ import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.testkit.SilentPort;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Calls to a peer whose address or name is silent. A call that waited for its own timeout would exceed the test's. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -154,5 +158,16 @@ class SilentPeerTest {
 
         assertThat(reason(new Endpoint(own.getIp(), mute.getLocalPort()))).isEqualTo(CallFailure.TIMED_OUT);
         assertThat(reason(Ports.free(1).get(0))).isEqualTo("connection refused");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX) // has a second loopback address
+    void aPeerIsReachedAtTheSecondAddressOfItsName() throws IOException {
+        Socket rejecting = new Socket();
+        resources.add(rejecting);
+        rejecting.bind(new InetSocketAddress("127.0.0.2", own.getPort()));
+        dns.complete(new InetAddress[] {rejecting.getLocalAddress(), InetAddress.getByName(own.getIp())});
+
+        await().untilAsserted(() -> assertThat(reason(ownByName())).isEqualTo("n1"));
     }
 }
