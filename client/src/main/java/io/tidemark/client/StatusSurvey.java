@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Requests the status of all servers concurrently, and of the leaders or all members that they name. Accessed only by
  * the network thread.
  *
- * <p>A slow node gets the whole time. But a host accepts connections even for a slow node, so once the leader or most
- * members have responded, a node that has not been reached gets only a tenth of that time.
+ * <p>A slow node gets the whole time. But a host accepts connections even for a slow node, so once the leader has
+ * responded, or most members that know no leader, a node that has not been reached gets only a tenth of that time.
  */
 final class StatusSurvey {
 
@@ -129,10 +129,17 @@ final class StatusSurvey {
         }
         if (started && pending.stream().allMatch(this::isOtherNameOfGiven)) {
             end();
-        } else if (statuses().size() > unheard().size()
-                || statuses().stream().anyMatch(status -> status.role().equals("LEADER"))) {
+        } else if (isLeaderKnown()) {
             grace = loop.schedule(this::endIfRestUnreached, graceNanos, TimeUnit.NANOSECONDS);
         }
+    }
+
+    /** Returns whether the responses show the leader, or that there is none. */
+    private boolean isLeaderKnown() {
+        List<NodeStatusBody> statuses = statuses();
+        return statuses.stream().anyMatch(status -> status.role().equals("LEADER"))
+                || statuses.stream().filter(status -> status.leader().isEmpty()).count()
+                        > unheard().size();
     }
 
     private void endIfRestUnreached() {

@@ -560,8 +560,8 @@ public final class TidemarkClient implements AutoCloseable {
 
     /**
      * Queries the status of every configured server and of any leader that they name. A server that does not respond is
-     * reported with its failure. Once the leader or most members have responded, a server that has not accepted the
-     * connection gets only a tenth of the deadline.
+     * reported with its failure. Once the leader has responded, or most members that know no leader, a server that has
+     * not accepted the connection gets only a tenth of the deadline.
      *
      * <pre>{@code
      * String leader = client.clusterStatus().leader().map(NodeStatusBody::name).orElse("none");

@@ -45,8 +45,12 @@ final class ScriptedMember implements AutoCloseable {
 
     /** From now on it says that this one leads. */
     void follows(ScriptedMember leader) {
-        leaderName = leader.name;
-        leaderAddress = leader.address().toString();
+        followsAt(leader.name, leader.address());
+    }
+
+    void followsAt(String leader, ServerAddress address) {
+        leaderName = leader;
+        leaderAddress = address.toString();
     }
 
     void leads() {

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,21 @@ class VanishedNodeTest {
 
             assertThat(status.leader()).isPresent();
             assertThat(status.nodes().get(0).failure()).contains(byName ? "(name lookup timed out" : "(timed out");
+        }
+    }
+
+    @Test
+    void statusWaitsForTheLeaderThatMostMembersName() throws Exception {
+        try (ScriptedMember n3 = new ScriptedMember("n3");
+                TidemarkClient client =
+                        client(named, n2.address(), n3.address()).build(names)) {
+            n2.followsAt("n1", named);
+            n3.followsAt("n1", named);
+            // Longer than a tenth of the deadline.
+            CompletableFuture<InetAddress> unused =
+                    record.completeOnTimeout(InetAddress.getLoopbackAddress(), 3, TimeUnit.SECONDS);
+
+            assertThat(client.clusterStatus().leader()).isPresent();
         }
     }
 
