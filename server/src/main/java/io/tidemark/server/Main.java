@@ -41,9 +41,10 @@ public final class Main {
         ((LoggerContext) LoggerFactory.getILoggerFactory())
                 .getLogger(Logger.ROOT_LOGGER_NAME)
                 .setLevel(Level.WARN);
-        List<String> problems = StartCheck.problems(file, System.getenv());
-        problems.forEach(System.err::println);
-        return problems.isEmpty() ? 0 : NodeExitCode.BAD_SETTINGS.code();
+        StartCheck check = StartCheck.of(file, System.getenv());
+        check.warnings().forEach(warning -> System.err.println("warning: " + warning));
+        check.problems().forEach(System.err::println);
+        return check.problems().isEmpty() ? 0 : NodeExitCode.BAD_SETTINGS.code();
     }
 
     /** Runs a node with a store from this factory, then exits the process. */

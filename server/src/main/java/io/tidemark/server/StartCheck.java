@@ -1,9 +1,11 @@
 package io.tidemark.server;
 
+import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.identity.StoreCheck;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.server.remoting.ListenException;
 import io.tidemark.server.remoting.ServerTls;
 import io.tidemark.server.settings.ServerSettings;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,10 +25,11 @@ import java.util.Optional;
 
 /**
  * {@code server --check}: runs the steps of a start that depend on the settings. It takes no configured port and writes no file, so the
- * node may be running.
+ * node may be running. On another host or as another user, only invalid settings are problems, and the rest are warnings.
  */
 final class StartCheck {
     private final List<String> problems = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     private interface Step {
         void run() throws SettingsException, ListenException, IOException, StoreStartException;
@@ -43,14 +47,24 @@ final class StartCheck {
 
     private StartCheck() {}
 
-    /** Returns what would stop a start with this file, as messages for the operator. */
-    static List<String> problems(Path file, Map<String, String> environment) {
+    /** Checks a file. */
+    static StartCheck of(Path file, Map<String, String> environment) {
         StartCheck check = new StartCheck();
         check.run(() -> check.all(ServerSettings.load(Optional.of(file), environment, Map.of(), false)));
-        return check.problems;
+        return check;
     }
 
-    private void all(ServerSettings settings) {
+    /** Returns what would stop a start, as messages for the operator. */
+    List<String> problems() {
+        return problems;
+    }
+
+    /** Returns what failed here, but may work on the node's host and as its user. */
+    List<String> warnings() {
+        return warnings;
+    }
+
+    private void all(ServerSettings settings) throws IOException {
         run(() -> NodeProcess.access(settings, new Troubles()));
         settings.listen().tls().ifPresent(tls -> load("clients", tls));
         settings.http().tls().ifPresent(tls -> load("HTTP", tls));
@@ -59,7 +73,37 @@ final class StartCheck {
         run(() -> requireLocal("httpAddress", settings.http().address()));
         if (problems.isEmpty()) {
             run(() -> requireDifferentPorts(settings));
+        } else if (isAnotherHost(settings.store()) || isAnotherUser(settings.store())) {
+            warnings.addAll(problems);
+            warnings.add("the settings are valid, but this does not seem to be the node's host or user."
+                    + " Repeat the check there, as that user");
+            problems.clear();
         }
+    }
+
+    /** Whether this host has neither the node's log nor its address. */
+    private static boolean isAnotherHost(StoreSettings store) {
+        if (Files.exists(new DataDirectory(store.rootDir(), store.logPath()).log())) {
+            return false;
+        }
+        try {
+            requireLocal(
+                    "members",
+                    StoreSettings.memberAddress(store.nodeId(), store.members()).host());
+            return false;
+        } catch (IOException notLocal) {
+            return true;
+        }
+    }
+
+    /** Whether this user cannot write to the data directory, because it belongs to another one than root. */
+    private static boolean isAnotherUser(StoreSettings store) throws IOException {
+        Path existing = store.rootDir().toAbsolutePath();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        String owner = Files.getOwner(existing).getName();
+        return !Files.isWritable(existing) && !owner.equals("root") && !owner.equals(System.getProperty("user.name"));
     }
 
     private void load(String purpose, TlsSettings tls) {

@@ -97,7 +97,7 @@ class StartCheckTest {
 
     @Test
     void aNewLogPathFailsUntilTheLogIsMoved() throws Exception {
-        Path log = Files.createDirectories(directory.resolve("data/log"));
+        Path log = Files.createDirectories(directory.resolve("data/raft/log"));
         Files.writeString(log.resolve("CURRENT"), "");
         settings.put("logPath", Files.createDirectory(directory.resolve("fast")));
 
@@ -107,6 +107,27 @@ class StartCheckTest {
 
         Files.move(log, directory.resolve("fast/log"));
         assertThat(check()).isEqualTo(new EndedProgram(0, ""));
+    }
+
+    @Test
+    void settingsOfAnotherHostPassWithWarningsUnlessTheyAreInvalid() throws Exception {
+        settings.put("members", "n1=192.0.2.1:7912");
+        settings.put("listenAddress", "192.0.2.1");
+
+        EndedProgram check = check();
+        assertThat(check.said()).contains("warning: cannot listen on listenAddress", "does not seem to be the node's");
+        assertThat(check.code()).isZero();
+
+        settings.put("positionsMax", "many");
+        assertThat(check().code()).isEqualTo(2);
+    }
+
+    @Test
+    void addressOfAnotherHostFailsWhereTheNodeHasItsData() throws Exception {
+        settings.put("members", "n1=192.0.2.1:7912");
+        Files.createDirectories(directory.resolve("data/raft/log"));
+
+        assertThat(check().code()).isEqualTo(2);
     }
 
     private Path write() throws IOException {
