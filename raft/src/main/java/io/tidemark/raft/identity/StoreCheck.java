@@ -25,7 +25,7 @@ public final class StoreCheck {
         requireWritable("logPath", settings.logPath());
         DataDirectory directory = new DataDirectory(settings.rootDir(), settings.logPath());
         directory.requireOwnLog();
-        Path inside = new DataDirectory(settings.rootDir(), settings.rootDir()).log();
+        Path inside = DataDirectory.at(settings.rootDir()).log();
         if (Files.exists(inside) && !Files.exists(directory.log())) {
             throw new IOException("logPath=" + settings.logPath() + " has no log, so the node would count as wiped."
                     + " Stop the node, and move " + inside + " there");
