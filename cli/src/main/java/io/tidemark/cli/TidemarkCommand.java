@@ -19,6 +19,7 @@ import io.tidemark.cli.offline.RecoverCommand;
 import io.tidemark.cli.offline.RestoreCommand;
 import io.tidemark.cli.offset.OffsetsCommand;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.site.SiteCommand;
 import io.tidemark.core.version.BuildVersion;
 import java.util.HashMap;
 import java.util.List;
@@ -71,7 +72,8 @@ final class TidemarkCommand {
             "accounts",
             "verify",
             "dump-log",
-            "completion");
+            "completion",
+            "site");
 
     /**
      * Creates the command line, ready to execute these arguments. If they name a subcommand, the others are left out,
@@ -113,6 +115,7 @@ final class TidemarkCommand {
             case "verify" -> new VerifyCommand(terminal);
             case "dump-log" -> new DumpLogCommand(terminal);
             case "completion" -> new CompletionCommand(terminal);
+            case "site" -> SiteCommand.line(terminal);
             default -> throw new IllegalArgumentException("no subcommand " + name);
         };
     }
