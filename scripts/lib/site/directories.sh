@@ -4,13 +4,16 @@
 
 # Starts a host's directory. Its install script reads site.env.
 begin_directory() { # DIRECTORY ROLE VARIABLE=VALUE...
-    local setting
+    local setting library runs
     mkdir -p "$1"
     cp "$scripts/lib/site/install-$2" "$1/install"
     chmod 700 "$1/install"
-    cp "$scripts/lib/java.sh" "$scripts/lib/site/host.sh" authority/ca.crt "$1"
-    [[ $2 == operator ]] || cp "$scripts/lib/site/$2"-*.sh "$1"
-    for setting in "id=$(lines authority/id)" "runs=$(lines authority/runs | paste -sd, -)" "version=$version" "servers=$servers" "${@:3}"; do
+    for library in "$scripts/lib/java.sh" "$scripts/lib/site/"{host.sh,"$2"-*.sh}; do
+        [[ ! -e $library ]] || cp "$library" "$1"
+    done
+    cp authority/ca.crt "$1"
+    runs=$(lines authority/runs | paste -sd, -)
+    for setting in "id=$(lines authority/id)" "runs=$runs" "version=$version" "servers=$servers" "${@:3}"; do
         printf '%s=%q\n' "${setting%%=*}" "${setting#*=}"
     done >"$1/site.env"
     [[ $2 == broker ]] || ln -f authority/package.tar "$1/package.tar"
@@ -21,14 +24,31 @@ write_node() { # NAME HOST
     issue ca "$1" "$2" "$renew"
     issue raft-ca "raft-$1" "$2" "$renew"
     accounts_file >"$1/accounts.conf"
-    cp authority/{"$1","raft-$1"}.{crt,key} authority/{raft-ca.crt,ops.secret} "$1"
-    if [[ -s ../$1/$1.conf && -s ../authority/$1.host ]]; then updated_settings "$@"; else new_settings "$@"; fi >"$1/$1.conf"
+    cp authority/{"$1","raft-$1"}.{crt,key} authority/{raft-ca.crt,ops.secret,monitor.secret} "$1"
+    if [[ -s ../$1/$1.conf && -s ../authority/$1.host ]]; then
+        updated_settings "$@" >"$1/$1.conf"
+    else
+        new_settings "$@" >"$1/$1.conf"
+    fi
     row "$1" "$2" "sudo $1/install"
 }
 
+# Copies the earlier settings, and replaces only the lines that new_settings wrote. The workstation needs no Java, so
+# this does not interpret the file.
 updated_settings() { # NAME HOST
-    LC_ALL=C sed -E -e "s/^ *members *=.*/members=$members/" \
-        -e "s/^((listen|http)Address=)$(lines "../authority/$1.host")[[:space:]]*\$/\\1$2/" "../$1/$1.conf"
+    local LC_ALL=C file=../$1/$1.conf line earlier found=0
+    local one_line=$'^(\xef\xbb\xbf)?[[:blank:]]*members[[:blank:]]*=[^\r\\]*\r?$'
+    check_text "$file"
+    earlier=$(lines "../authority/$1.host")
+    while IFS= read -r line || [[ -n $line ]]; do
+        [[ ! $line =~ $one_line ]] || { line=members=$members && found=1; }
+        case ${line//[[:space:]]/} in
+        "listenAddress=$earlier" | "httpAddress=$earlier") line=${line/"$earlier"/$2} ;;
+        esac
+        printf '%s\n' "$line"
+    done <"$file"
+    ((found)) || fail 2 "$site/$1/$1.conf has no line members=... Write that setting on one line that ends in LF," \
+        'or delete the file and lose its edits. Nothing was written.'
 }
 
 new_settings() { # NAME HOST
@@ -72,8 +92,10 @@ write_operator() { # ACCOUNT
     row "$directory" 'any host (optional)' "sudo $directory/install"
 }
 
+# Leaves out the scripts, and a node's settings, which a person may edit.
 print_checksums() {
-    find . -type f \( -name '*.crt' -o -name '*.key' -o -name '*.secret' -o -name '*.jar' -o -name accounts.conf \) -exec openssl dgst -sha256 -r {} +
+    find . -type f ! -name checksums ! -name install ! -name '*.sh' ! -name 'n[0-9]*.conf' \
+        -exec openssl dgst -sha256 -r {} +
 }
 
 row() { printf '  %-16s %-23s %s\n' "$@"; }

@@ -6,23 +6,71 @@ PATH=$PATH:/usr/sbin:/sbin
 here=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=scripts/lib/java.sh
 source "$here/java.sh"
-# shellcheck disable=SC2034 # site.env sets these, and each script uses some
-declare id='' runs='' version='' servers='' node='' host='' page='' brokers='' account=''
-# shellcheck source=/dev/null
-source "$here/site.env"
 
-declare -A staged=()
-unpacked=''
-trap 'for target in "${!staged[@]}"; do rm -f "$target.tidemark-new"; done; [[ -z $unpacked ]] || rm -rf "$unpacked"' EXIT
+readonly site_record=/etc/tidemark/site
+declare -A staged=() # the files that `commit` replaces
+temporary=()         # the directories to delete at the end
+unpacked=''          # a release that `commit_with_package` moves into place
 
-refuse() { # MESSAGE [EXIT-CODE]
-    die "$1 Nothing was changed." "${2:-1}"
+clean_up() {
+    local target
+    for target in "${!staged[@]}"; do rm -f "$target.tidemark-new"; done
+    ((${#temporary[@]} == 0)) || rm -rf "${temporary[@]}"
+}
+
+refuse() { # SENTENCE... [EXIT-CODE]
+    [[ ${!#} == [0-9] ]] || set -- "$@" 1
+    die "${*:1:$#-1} Nothing was changed." "${!#}"
+}
+
+warn() { # SENTENCE...
+    printf 'WARNING: %s\n' "$*" >&2
+}
+
+# Prints a file without what Windows adds: a byte order mark, and a CR in each line.
+plain() { # FILE
+    LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1" | tr -d '\r'
+}
+
+refuse_damaged() { # NAME
+    refuse "$here/$1 is incomplete or damaged. Copy the directory again." \
+        'If you have changed a file on purpose, delete its line in checksums.'
+}
+
+# An editor may have changed the line ends, and the blank lines or the last line end.
+has_checksum() { # FILE CHECKSUM
+    [[ -f $1 ]] || return 1
+    [[ $(sha256sum <"$1") == "$2 "* || $(plain "$1" | sha256sum) == "$2 "* ]] ||
+        [[ $(plain "$1" | grep -a '\S' | sha256sum) == "$2 "* ]]
+}
+
+# Checks the files whose lines in `checksums` grep selects.
+check_files() { # ARGUMENT-OF-GREP...
+    local sum name
+    while read -r sum name; do
+        [[ $sum =~ ^[0-9a-f]{64}$ && $name == '*./'?* && $name != *' '* ]] || refuse_damaged checksums
+        name=${name#'*./'}
+        has_checksum "$here/$name" "$sum" || refuse_damaged "$name"
+    done < <([[ ! -e $here/checksums ]] || plain "$here/checksums" | grep -a "$@")
+}
+
+# Leaves the package to `unpack`, because a host that has its release does not need it.
+check_copy() {
+    grep -qs '[0-9a-f]' "$here/checksums" || refuse_damaged checksums
+    check_files -v -e '/package\.tar\s*$' -e '^\s*$'
+}
+
+unpack() { # DIRECTORY ARGUMENT-OF-TAR...
+    check_files '/package\.tar\s*$'
+    tar -xf "$here/package.tar" --no-same-owner -C "$@" ||
+        refuse "cannot unpack $here/package.tar. Copy it again, or free space in $1."
 }
 
 # Writes a file beside its target. No target changes before `commit`, so a full disk changes none.
 stage() { # OWNER[:GROUP] MODE SOURCE TARGET
+    local new=$4.tidemark-new
     staged[$4]=1
-    if ! { install -D -m 600 "$3" "$4.tidemark-new" && chown "$1" "$4.tidemark-new" && chmod "$2" "$4.tidemark-new"; }; then
+    if ! { install -D -m 600 "$3" "$new" && chown "$1" "$new" && chmod "$2" "$new"; }; then
         refuse "cannot write $4. Correct the cause above, or use sudo."
     fi
 }
@@ -34,21 +82,44 @@ commit() {
     staged=()
 }
 
-check_copy() {
-    (cd "$here" && sha256sum --check --quiet --strict checksums >&2) ||
-        refuse "$here is incomplete or damaged. Copy it again. If you have changed that file on purpose, delete its line in checksums."
+# A record has the ids of a site and of one run of bin/site. 0.6.0 wrote only the first, and its scripts expect no more.
+recorded_run() { # RECORD
+    local record='' run
+    [[ ! -e $1 ]] || record=$(plain "$1") || return
+    read -r _ run <<<"$record"
+    echo "$run"
 }
 
-# The record has the ids of a site and of one run of bin/site. A node's script of 0.6.0 expects only the first, so it refuses too.
-check_run() { # RECORD
+is_outdated() { # RECORD
     local run
-    read -r _ run <"$1"
-    [[ $runs == *"$run"* ]] ||
-        refuse "$here is outdated, or from an older copy of the site. It would take back later changes. Copy the current directory here. If the current site is lost, add the line $run to the older one's authority/runs, and run bin/site."
+    run=$(recorded_run "$1") || refuse "cannot read $1. Correct the cause above, or use sudo."
+    [[ $runs != *"$run"* ]]
+}
+
+refuse_outdated() { # RECORD
+    refuse "$here is outdated, or from an older copy of the site. It would take back later changes." \
+        'Copy the current directory here. If the current site is lost,' \
+        "add the line $(recorded_run "$1") to the older one's authority/runs, and run bin/site."
+}
+
+check_run() { # RECORD
+    if is_outdated "$1"; then refuse_outdated "$1"; fi
+}
+
+# Lets an outdated directory continue only if the staged files, among them the record, change nothing.
+keep_later_changes() { # RECORD
+    local target
+    is_outdated "$1" || return 0
+    cat "$1" >"$1.tidemark-new"
+    for target in "${!staged[@]}"; do
+        cmp -s "$target" "$target.tidemark-new" || refuse_outdated "$1"
+    done
+    warn "$here is outdated, and may lack later changes of the site. Copy the current directory for those."
 }
 
 need_systemd() {
-    [[ -d /run/systemd/system ]] || die 'systemd does not run on this host. See docs/operating/containers.md for containers.'
+    [[ -d /run/systemd/system ]] ||
+        die 'systemd does not run on this host. See docs/operating/containers.md for containers.'
 }
 
 check_host() {
@@ -56,33 +127,37 @@ check_host() {
     check_copy
     # A service gets neither JAVA_HOME nor this shell's PATH.
     JAVA_HOME='' PATH=/usr/local/bin:/usr/bin:/bin java_home_with java >/dev/null ||
-        refuse 'no Java 17 or newer was found. Install default-jre-headless on Debian, openjdk-17-jre-headless on Ubuntu, or java-21-openjdk-headless on Red Hat. Or link yours as /usr/local/bin/java.'
-    if [[ -n $(find /etc/tidemark/ ! -type d 2>/dev/null) ]]; then
-        grep -qswF "$id" /etc/tidemark/site ||
-            refuse '/etc/tidemark belongs to another site, or was written by hand. Use another host, or first remove that installation.'
-        check_run /etc/tidemark/site
+        refuse 'no Java 17 or newer was found. Install default-jre-headless on Debian,' \
+            'openjdk-17-jre-headless on Ubuntu, or java-21-openjdk-headless on Red Hat.' \
+            'Or link yours as /usr/local/bin/java.'
+    if [[ -n $(find /etc/tidemark/ ! -type d 2>/dev/null) ]] && ! grep -qswF "$id" "$site_record"; then
+        refuse '/etc/tidemark belongs to another site, or was written by hand.' \
+            'Use another host, or first remove that installation.'
     fi
     [[ -L /opt/tidemark || ! -e /opt/tidemark ]] || refuse '/opt/tidemark is not a link. Move it away.'
 }
 
-# Sets `package` to the release that this host will run. Without UPGRADE, a host keeps its own: a new account must not change
-# what the next restart runs.
+# Sets `package` to the release that this host will run. Without UPGRADE, a host keeps its own: a new account must not
+# change what the next restart runs.
 stage_package() { # UPGRADE
     package=/opt/tidemark-$version
     if [[ -e /opt/tidemark && $1 == 0 ]]; then
-        [[ /opt/tidemark -ef $package ]] || echo "This host keeps $(readlink /opt/tidemark). Add --upgrade for $version."
+        [[ /opt/tidemark -ef $package ]] ||
+            echo "This host keeps $(readlink /opt/tidemark). Add --upgrade for $version."
         package=/opt/tidemark
-    elif [[ ! -d $package ]]; then
-        package+=.new
-        unpacked=$package
-        mkdir -p "$package"
-        tar -xf "$here/package.tar" --no-same-owner -C "$package" || refuse "cannot unpack $here/package.tar. Copy it again, or free space in /opt."
-        chmod -R u=rwX,go=rX "$package"
     fi
+    [[ $package -ef /opt/tidemark ]] || check_run "$site_record"
+    [[ ! -d $package ]] || return 0
+    package+=.new
+    unpacked=$package
+    temporary+=("$package")
+    mkdir -p "$package"
+    unpack "$package"
+    chmod -R u=rwX,go=rX "$package"
 }
 
 stage_command() {
-    stage root 644 <(echo "$id ${runs##*,}") /etc/tidemark/site
+    stage root 644 <(echo "$id ${runs##*,}") "$site_record"
     stage root 644 <(echo "$servers") /etc/tidemark/servers
     stage root 644 "$here/ca.crt" /etc/tidemark/tls/ca.crt
     stage root 755 "$package/bin/lib/site/tidemark" /usr/local/bin/tidemark
@@ -90,7 +165,8 @@ stage_command() {
 
 stage_units() { # UNIT...
     local name
-    getent passwd tidemark >/dev/null || useradd --system --user-group --home-dir /var/lib/tidemark --shell /usr/sbin/nologin tidemark
+    getent passwd tidemark >/dev/null ||
+        useradd --system --user-group --home-dir /var/lib/tidemark --shell /usr/sbin/nologin tidemark
     for name; do stage root 644 "$package/conf/systemd/$name" "/etc/systemd/system/$name"; done
 }
 
@@ -103,14 +179,28 @@ commit_with_package() {
         echo '/usr/bin is read-only. If sudo does not find tidemark, write /usr/local/bin/tidemark.'
 }
 
-# Prints a user's present account, if any.
-account_of() { # USER
-    runuser -u "$1" -- sh -c '! test -e ~/.config/tidemark/account || cat ~/.config/tidemark/account'
+# Prints a user's present account or its secret, if any.
+present() { # account|secret USER
+    # shellcheck disable=SC2016 # the user's shell expands these
+    runuser -u "$2" -- sh -c 'file=~/.config/tidemark/$0; ! test -e "$file" || cat "$file"' "$1" | plain -
 }
 
 # Writes as the user, who controls the links in the home directory.
 give_account() { # USER ACCOUNT
     # shellcheck disable=SC2016 # the user's shell expands these
-    runuser -u "$1" -- sh -ec 'umask 077; mkdir -p ~/.config/tidemark; cd ~/.config/tidemark; cat >secret; echo "$0" >account' \
-        "$2" <"$here/$2.secret"
+    runuser -u "$1" -- sh -ec '
+        umask 077
+        mkdir -p ~/.config/tidemark
+        cd ~/.config/tidemark
+        cat >secret
+        echo "$0" >account' "$2" <"$here/$2.secret"
 }
+
+trap clean_up EXIT
+
+# shellcheck disable=SC2034 # site.env sets these, and each script uses some
+declare id='' runs='' version='' servers='' node='' host='' page='' brokers='' account=''
+[[ -s $here/site.env ]] || refuse_damaged site.env
+check_files '/site\.env\s*$'
+# shellcheck source=/dev/null
+source <(plain "$here/site.env")

@@ -2,75 +2,141 @@
 # What a node's install script checks before it changes anything. Source this file.
 # shellcheck disable=SC2034,SC2154 # the variables are shared with that script
 
-# Whether the node must listen on all addresses, and then one of them on which to ask it.
-binds_all=0 local_address=''
+# If the node cannot listen on $host: the options that adapt its settings, and the address at which to ask it.
+advertise=() local_address=''
 
-ask() { # PATH OPTION-OF-CURL...
-    curl -fsS --noproxy '*' --max-time 10 --cacert "$here/ca.crt" ${local_address:+--connect-to "::$local_address:"} "${@:2}" "$page$1"
+# The host may keep an older release, so the checks run in this directory's own command line.
+unpack_tool() {
+    work=$(mktemp -d)
+    temporary+=("$work")
+    if [[ ! -e $here/package.tar && -d /opt/tidemark-$version ]]; then
+        ln -s "/opt/tidemark-$version/bin" "$work/bin"
+    else
+        unpack "$work" --exclude lib/server bin lib
+    fi
 }
 
-check_identity() {
-    local other
-    [[ ! -e $conf ]] || return 0
-    for other in /etc/tidemark/n[0-9]*.conf; do
-        [[ ! -e $other ]] || refuse "this host has the node $(basename "$other" .conf), and $node belongs on $host. Copy each directory to its own host."
+tool() { # COMMAND ARGUMENT...
+    TIDEMARK_CACHE_DIR=off bash "$work/bin/tidemark" site "$@"
+}
+
+# Call it only in an assignment, where its failure ends the script.
+setting() { # KEY FILE
+    tool get "$1" "$2" || refuse "cannot read $2. Correct the cause above."
+}
+
+request() { # PATH OPTION-OF-CURL...
+    curl -fsS --noproxy '*' --connect-timeout 5 --max-time 10 --cacert "$here/ca.crt" "${@:2}" "$page$1"
+}
+
+# A running node may still have earlier settings, with which it listens on $host.
+ask() { # PATH OPTION-OF-CURL...
+    if [[ -n $local_address ]] && request "$@" --connect-to "::$local_address:"; then return; fi
+    request "$@"
+}
+
+is_running() {
+    systemctl is-active --quiet "$unit"
+}
+
+page_responds() {
+    request /health/live --max-time 3 &>/dev/null
+}
+
+# Prints the name of another node on this host, if there is one.
+other_node() {
+    local file
+    for file in /etc/tidemark/n[0-9]*.conf; do
+        if [[ -e $file && $file != "$conf" ]]; then basename "$file" .conf && return; fi
     done
 }
 
-check_address() {
-    local resolved own
-    resolved=$(getent ahosts "$host" | awk '$1 !~ /:/ && !found++ { print $1 }') ||
-        refuse "this host cannot resolve $host. Add it to DNS, or correct the site's authority/nodes."
-    own=$(awk '/32 host LOCAL/ && last !~ /^127\./ { print last } { last = $2 }' /proc/net/fib_trie)
-    # A loopback address is meant for one machine. A name that resolves to one is not.
-    if [[ $host == 127.* || $host == localhost || -z $resolved ]] || grep -qxF "$resolved" <<<"$own"; then return; fi
-    if [[ $resolved != 127.* ]] && ((!translated)) && ! grep -qs '^raftListenAddress=' "$conf" "$here/$node.conf"; then
-        refuse "$node belongs on $host, which is not an address of this host. If that address is translated to this host, add --translated."
-    fi
-    binds_all=1 local_address=${own%%$'\n'*}
-    [[ -n $local_address ]] || refuse 'this host has only loopback addresses, so no other host could reach the node. Connect it first.'
+# Prints the settings that the node will get: the site's, unless the installed ones were edited.
+base_settings() {
+    if [[ -e $conf ]] && ! cmp -s "$conf" "$conf.site"; then echo "$conf"; else echo "$here/$node.conf"; fi
 }
 
-# Otherwise a response of that node would pass for this one's.
-check_not_elsewhere() {
-    if ! systemctl is-active --quiet "$unit" && local_address='' ask /health/live --max-time 3 &>/dev/null; then
+check_place() {
+    local kind chosen=''
+    kind=$(tool address "$host" --among "$servers") || refuse "cannot check $host. Correct the cause above."
+    if [[ $kind != own ]]; then
+        chosen=$(setting raftListenAddress "$here/$node.conf")
+        [[ -n $chosen || ! -e $conf ]] || chosen=$(setting raftListenAddress "$conf")
+    fi
+    [[ -e $conf ]] || check_other_node "$kind" "$chosen"
+    # Otherwise a response of that node would pass for this one's.
+    if ! is_running && page_responds; then
         refuse "$node already responds at $page, but not from this host's service. Stop it there first."
     fi
+    [[ $kind == own ]] || check_translation "$kind" "$chosen"
+}
+
+check_other_node() { # KIND-OF-ADDRESS RAFT-LISTEN-ADDRESS
+    local other
+    other=$(other_node)
+    [[ -n $other ]] || return 0
+    if [[ $1 != own && -z $2 ]] || page_responds; then
+        refuse "this host has the node $other, and $node belongs on $host. Copy each directory to its own host."
+    fi
+    warn "this host also has the node $other. If the host fails, the cluster loses both."
+}
+
+check_translation() { # KIND-OF-ADDRESS RAFT-LISTEN-ADDRESS
+    if [[ $1 != loopback && -z $2 ]] && ((!translated)); then
+        # The service's environment can set the addresses too.
+        if is_running && page_responds; then return; fi
+        refuse "$node belongs on $host, which is not an address of this host." \
+            'If that address is translated to this host, add --translated.'
+    fi
+    advertise=(--advertise "$host")
+    local_address=$(setting httpAddress "$(base_settings)")
+    case $local_address in '' | 0.0.0.0 | :: | "$host") local_address=127.0.0.1 ;; esac
 }
 
 check_accounts() {
     local report
-    if [[ -e /etc/tidemark/accounts.conf ]] && ! sha256sum --check --status /etc/tidemark/accounts.sha256; then
-        refuse "/etc/tidemark/accounts.conf was edited here. Put your lines into the site's authority/more-accounts.conf, write the site again, and delete this file just before you install."
+    if [[ -e $accounts ]] && ! sha256sum --check --status /etc/tidemark/accounts.sha256; then
+        refuse "$accounts was edited here. Put your lines into the site's authority/more-accounts.conf," \
+            'write the site again, and delete this file just before you install.'
     fi
     report=$("$package/bin/tidemark" accounts check "$here/accounts.conf" 2>&1) ||
         refuse "$report"$'\n'"Correct the site's authority/more-accounts.conf, and write the site again."
 }
 
-check_staged_settings() {
-    local staged_accounts=()
-    systemctl is-active --quiet "$unit" || return 0
-    # Only before a restart, because --check reads the installed keys, which a run may be meant to repair. 0.6.0 has no --check.
-    ((upgrade)) || { [[ $package -ef /opt/tidemark-$version ]] && ! cmp -s "$conf" "$conf.tidemark-new"; } || return 0
-    # The installed accounts are about to be replaced, and may have been deleted for that.
-    if grep -qE '^\s*accountsPath\s*=\s*/etc/tidemark/accounts\.conf\s*$' "$conf.tidemark-new"; then
-        staged_accounts=(TIDEMARK_ACCOUNTS_PATH=/etc/tidemark/accounts.conf.tidemark-new)
+check_majority() {
+    local secret report anyway="To accept an outage, first run: systemctl stop $unit."
+    is_running || return 0
+    # The node does not know a rotated secret yet. Its own file may have been deleted for this run.
+    if [[ -e $accounts ]]; then
+        secret=$(setting monitor.secretKey "$accounts")
+    else
+        secret=$(plain "$here/monitor.secret")
     fi
-    env "${staged_accounts[@]}" "$package/bin/server" --check "$conf.tidemark-new" >/dev/null ||
-        refuse "$node would not start again. Correct $conf, or $here/$node.conf."
+    echo "user = monitor:$secret" >"$work/login"
+    sleep 4 # a member counts as reachable for 3 s after its last response
+    report=$(ask /api/v1/cluster --config "$work/login" --output "$work/cluster.json" 2>&1) ||
+        refuse "cannot ask $node whether the cluster can spare it ($report). $anyway"
+    tool check-restart "$node" "$work/cluster.json" || refuse "$node was not restarted. $anyway"
 }
 
-# A single node has no majority to keep.
-check_majority() {
-    local secret members voters ready anyway="To accept an outage, first run: systemctl stop $unit."
-    systemctl is-active --quiet "$unit" || return 0
-    sleep 4 # a member counts as reachable for 3 s after its last response
-    secret=$(sed -n 's/^monitor\.secretKey=//p' /etc/tidemark/accounts.conf "$here/accounts.conf" 2>/dev/null) || true # the first may be missing
-    members=$(ask /api/v1/cluster --config - <<<"user = monitor:${secret%%$'\n'*}" 2>&1) ||
-        refuse "cannot ask $node whether the cluster can spare it ($members). $anyway"
-    read -r voters ready < <(awk -v RS='{' -v own="\"name\":\"$node\"" '
-        /"voter":true/ { voters++; ready += !index($0, own) && /"role":"(LEADER|FOLLOWER)"/ && /"reachable":true/ && !/"behind":[0-9][0-9][0-9][0-9]/ }
-        END { print voters + 0, ready + 0 }' <<<"$members")
-    ((voters <= 1 || 2 * ready > voters)) ||
-        refuse "without $node, only $ready of the $voters voters would be ready, so its restart would stop the cluster. See 'tidemark cluster status', and first start or add the others. $anyway"
+# Prints the variables of the service, which override its settings, one per line.
+service_environment() {
+    local line
+    line=$(systemctl show --property Environment "$unit")
+    xargs -r printf '%s\n' <<<"${line#Environment=}"
+}
+
+check_staged_settings() {
+    local path environment=()
+    is_running || return 0
+    # Only before a restart, because --check reads the installed keys, which a run may be meant to repair.
+    if ((!upgrade)) && cmp -s "$conf" "$conf.tidemark-new"; then return; fi
+    # The host may keep 0.6.0, which has no --check.
+    ((upgrade)) || [[ $package -ef /opt/tidemark-$version ]] || return 0
+    # The installed accounts are about to be replaced, and may have been deleted for that.
+    path=$(setting accountsPath "$conf.tidemark-new")
+    [[ $path != "$accounts" ]] || environment=("TIDEMARK_ACCOUNTS_PATH=$accounts.tidemark-new")
+    mapfile -t -O "${#environment[@]}" environment < <(service_environment)
+    env "${environment[@]}" "$package/bin/server" --check "$conf.tidemark-new" >/dev/null ||
+        refuse "$node would not start again. Correct $conf, or $here/$node.conf."
 }

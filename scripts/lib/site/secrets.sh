@@ -21,7 +21,7 @@ is_given_up() { # FILE
     esac
 }
 
-update_secrets() {
+remove_unlisted_people() {
     local name
     for name in $(lines authority/generated | sed -n 's/\.secret$//p' | grep -xE "$name_pattern"); do
         if is_listed "$name" "$(account_names)"; then continue; fi
@@ -30,11 +30,18 @@ update_secrets() {
         # Each person's directory has that secret too.
         rotated+=$'monitor\n'
     done
+}
+
+update_secrets() {
+    local name
+    remove_unlisted_people
     rotated=$(sort -u <<<"$rotated")
     for name in $rotated; do
-        is_listed "$name" "$(account_names)" || die "--rotate has $name, expected one of: $(account_names | paste -sd' ' -). Nothing was written." 2
+        is_listed "$name" "$(account_names)" ||
+            fail 2 "--rotate has $name, expected one of: $(account_names | paste -sd' ' -). Nothing was written."
         [[ ! -e authority/$name.previous || $revoke == 1 ]] ||
-            die "$name needs a new secret, but its last rotation is unfinished. Add --revoke, which ends both of its secrets. Nothing was written." 2
+            fail 2 "$name needs a new secret, but its last rotation is unfinished." \
+                'Add --revoke, which ends both of its secrets. Nothing was written.'
         ! grep -qs '[[:alnum:]]' "authority/$name.secret" || mv "authority/$name".{secret,previous}
         rm -f "authority/$name.secret"
     done
@@ -45,25 +52,32 @@ update_secrets() {
 }
 
 print_rotations() {
-    local name
+    local name next
     [[ -z $removed_people ]] || echo "Removed$removed_people, whose directory also had the secret of monitor."
     for name in $rotated; do
         case $name in
-        broker) echo 'broker has a new secret. Install the nodes first, and then the brokers, which need no restart.' ;;
-        monitor) echo "monitor has a new secret. Install the nodes first, then the backups' host, and then give it to Prometheus." ;;
-        *) echo "$name has a new secret. Install the nodes first, and then that operator's directory." ;;
+        broker) next='and then the brokers, which need no restart' ;;
+        monitor) next="then the backups' host, and then give it to Prometheus" ;;
+        *) next="and then that operator's directory" ;;
         esac
-        [[ -e authority/$name.previous ]] || echo "Installing the nodes LOCKS OUT all that use $name, until they have that secret."
+        echo "$name has a new secret. Install the nodes first, $next."
+        [[ -e authority/$name.previous ]] ||
+            echo "Installing the nodes LOCKS OUT all that use $name, until they have that secret."
     done
     for name in $(account_names); do
         [[ ! -e authority/$name.previous ]] ||
-            echo "The previous secret of $name is STILL VALID. Once nothing needs it, run this with --revoke, and install the nodes again."
+            echo "The previous secret of $name is STILL VALID." \
+                'Once nothing needs it, run this with --revoke, and install the nodes again.'
     done
 }
 
+secret_in() { # FILE
+    LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1" | LC_ALL=C tr -d '\r\n'
+}
+
 account() { # NAME PERMISSION
-    echo "$1.secretKey=$(tr -d '\r' <"authority/$1.secret")"
-    [[ ! -e authority/$1.previous ]] || echo "$1.previousSecretKey=$(tr -d '\r' <"authority/$1.previous")"
+    echo "$1.secretKey=$(secret_in "authority/$1.secret")"
+    [[ ! -e authority/$1.previous ]] || echo "$1.previousSecretKey=$(secret_in "authority/$1.previous")"
     echo "$1.$2"
 }
 

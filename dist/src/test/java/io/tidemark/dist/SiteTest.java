@@ -73,7 +73,7 @@ class SiteTest {
         new --nodes a                         | needs --nodes and --brokers
         new --nodes a --brokers "a;b"         | a brokerName
         site --accounts monitor               | not for people
-        new --nodes a --brokers a --renew     | there is no site at new
+        new --renew                           | there is no site at new
         site --rotate nobody                  | one of: broker monitor ops
         site --port 8000                      | already has the port
         docs --nodes a --brokers a            | is not empty
@@ -193,21 +193,59 @@ class SiteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "broker.secret",
-                "ca.key ca.crt",
-                "n1.key",
-                "id",
-                "more-accounts.conf",
-                "ops.secret generated runs"
-            })
+    @ValueSource(strings = {"broker.secret", "ca.key ca.crt", "n1.key", "id", "ops.secret generated runs"})
     void laterRunNamesALostFileAndWritesNothing(String files) {
         String before = run("rm -rf lost; cp -al site lost; (cd lost/authority; rm " + files + "); " + listing("lost"));
 
         assertThat(run("! bin/site lost --accounts alice --nodes 10.0.0.2"))
                 .contains("lacks " + files.replaceFirst(" .*", ""));
         assertThat(run(listing("lost"))).isEqualTo(before);
+    }
+
+    @Test
+    void lostListOfMoreAccountsIsRefusedOnlyIfItHadAny() {
+        run("cp -a site apps; rm apps/authority/more-accounts.conf; bin/site apps");
+        run("echo 'anonymous.*@*=GET' >apps/authority/more-accounts.conf; bin/site apps");
+
+        assertThat(run("rm apps/authority/more-accounts.conf; ! bin/site apps")).contains("lacks more-accounts.conf");
+    }
+
+    @Test
+    void deletedKeyOfANodeOrSecretOfAPersonIsReplacedWithAWarning() {
+        run("cp -a site fresh; bin/site fresh --accounts bob; rm fresh/authority/{n1.key,n1.crt,bob.secret}");
+
+        assertThat(run("bin/site fresh")).contains("lacks n1.key, so it gets a new one", "lacks bob.secret, so");
+        assertThat(run("rm fresh/authority/raft-n1.key; bin/site fresh --renew; bin/site fresh"))
+                .containsOnlyOnce("lacks raft-n1.key");
+        run("test -s fresh/operator-bob/bob.secret; openssl verify -CAfile site/n1/ca.crt fresh/n1/n1.crt");
+    }
+
+    @Test
+    void firstRunWithRenewWarnsAndCreatesTheSite() {
+        assertThat(run("bin/site first --nodes 127.0.0.1 --brokers a --renew"))
+                .contains("renews nothing", "Created the site");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"authority/brokers", "authority/more-accounts.conf", "authority/ops.secret", "n1/n1.conf"})
+    void fileInUtf16IsNamed(String file) {
+        run("rm -rf wide; cp -a site wide; (cat site/%1$s; echo) | iconv -t UTF-16 >wide/%1$s".formatted(file));
+
+        assertThat(run("! bin/site wide")).contains(file + " is UTF-16");
+    }
+
+    @Test
+    void settingsWhoseMembersCannotBeUpdatedAreNamed() {
+        assertThat(run("cp -a site colon; sed -i s/^members=/members:/ colon/n1/n1.conf; ! bin/site colon"))
+                .contains("n1.conf has no line members=");
+    }
+
+    @Test
+    void copyWithTheLineEndsOfWindowsInstalls() throws IOException {
+        run("mkdir crlf; cp -a site/brokers crlf; sed -i 's/$/\\r/' crlf/brokers/{site.env,checksums,ca.crt}");
+
+        run(INSTALL.replace("site/", "crlf/"));
+        assertThat(settings()).containsEntry("tidemarkServers", "127.0.0.1:" + port);
     }
 
     @Test
@@ -260,7 +298,7 @@ class SiteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"*.jar", "broker.secret", "ca.crt"})
+    @ValueSource(strings = {"*.jar", "broker.secret", "ca.crt", "site.env", "checksums"})
     void truncatedCopyIsNotInstalled(String file) {
         run("mkdir -p cut; cp -a site/brokers cut; truncate -s 20 cut/brokers/" + file);
 

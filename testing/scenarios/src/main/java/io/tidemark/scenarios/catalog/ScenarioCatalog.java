@@ -29,6 +29,7 @@ import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.saves.SaveScenarios;
 import io.tidemark.scenarios.site.GetStarted;
 import io.tidemark.scenarios.site.SiteAddresses;
+import io.tidemark.scenarios.site.SiteHabits;
 import io.tidemark.scenarios.site.SiteUnderSystemd;
 import io.tidemark.scenarios.survivor.SurvivorScenarios;
 import io.tidemark.scenarios.traffic.Protocol;
@@ -61,6 +62,7 @@ public final class ScenarioCatalog {
         all.add(new BrokerTls());
         all.add(new GetStarted());
         all.add(new SiteAddresses());
+        all.add(new SiteHabits());
         all.add(new SiteUnderSystemd());
         all.add(new PlaygroundTour());
         all.addAll(ReplicatedScenarios.all());
