@@ -27,6 +27,7 @@ import io.tidemark.scenarios.safety.Repeats;
 import io.tidemark.scenarios.safety.SafetyScenarios;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.saves.SaveScenarios;
+import io.tidemark.scenarios.site.EarlierGuide;
 import io.tidemark.scenarios.site.GetStarted;
 import io.tidemark.scenarios.site.SiteAddresses;
 import io.tidemark.scenarios.site.SiteHabits;
@@ -61,6 +62,7 @@ public final class ScenarioCatalog {
         all.addAll(ManualScenario.all());
         all.add(new BrokerTls());
         all.add(new GetStarted());
+        all.addAll(EarlierGuide.all());
         all.add(new SiteAddresses());
         all.add(new SiteHabits());
         all.add(new SiteUnderSystemd());

@@ -30,7 +30,7 @@ public final class GetStarted implements Scenario {
 
     @Override
     public void run(Stage stage) throws Exception {
-        Walk walk = new Walk(stage);
+        Walk walk = new Walk(stage, new Recipe("get-started.md"));
         walk.pilot();
         walk.grow();
         walk.protect();
@@ -40,12 +40,22 @@ public final class GetStarted implements Scenario {
         walk.secondPilot();
     }
 
+    /** Runs the blocks of a guide, without the steps of other pages. */
+    static void follow(Stage stage, Recipe guide) throws Exception {
+        Walk walk = new Walk(stage, guide);
+        walk.pilot();
+        walk.grow();
+        walk.protect();
+        walk.rehearse();
+        walk.backOut();
+    }
+
     private interface Step {
         void run(LinkedRocketMq home) throws Exception;
     }
 
     private static final class Walk {
-        private final Recipe guide = new Recipe("get-started.md");
+        private final Recipe guide;
         private final Report report;
         private final Hosts hosts;
         private final ReplicaSet replicas;
@@ -55,7 +65,8 @@ public final class GetStarted implements Scenario {
         private String install = "";
         private String gate = "";
 
-        Walk(Stage stage) throws Exception {
+        Walk(Stage stage, Recipe guide) throws Exception {
+            this.guide = guide;
             report = stage.report();
             hosts = Hosts.boot(stage);
             Replication.Controller replication = Replication.Controller.onFreePort(false);
@@ -139,12 +150,12 @@ public final class GetStarted implements Scenario {
             report.check("the history has the failover", () -> requireText(result, "avoided"));
             replicas.awaitReplicated(successor);
             report.require("no message was skipped", traffic.drain(successor).skipped() == 0);
+            traffic.producer().start();
         }
 
         void upgradeRocketMq() throws Exception {
             Recipe page = new Recipe("operating/upgrade.md");
             String check = page.find("After each start, run `(.*?)`").replace("NAME", brokerName);
-            traffic.producer().start();
             roll(
                     home -> {
                         home.broker().stop();

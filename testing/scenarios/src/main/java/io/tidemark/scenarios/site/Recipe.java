@@ -19,8 +19,12 @@ final class Recipe {
     private final Queue<String> blocks = new ArrayDeque<>();
 
     Recipe(String name) throws IOException {
+        this(name, Files.readString(Machine.tree().resolve("docs").resolve(name)));
+    }
+
+    Recipe(String name, String text) {
         this.name = name;
-        this.text = Files.readString(Machine.tree().resolve("docs").resolve(name));
+        this.text = text;
         BLOCK.matcher(text)
                 .results()
                 .filter(block -> !block.group().startsWith("```mermaid"))

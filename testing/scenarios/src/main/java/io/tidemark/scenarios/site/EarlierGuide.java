@@ -1,0 +1,52 @@
+package io.tidemark.scenarios.site;
+
+import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.failover.report.Machine;
+import io.tidemark.scenarios.rocketmq.MissingToolException;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.Release;
+import java.util.List;
+
+/** Runs every code block of an earlier release's {@code docs/get-started.md} against today's package. */
+public final class EarlierGuide implements Scenario {
+
+    private static final String FIRST_WITH_A_SITE = "0.6.0";
+
+    private final Release release;
+
+    private EarlierGuide(Release release) {
+        this.release = release;
+    }
+
+    /** Returns a scenario for each release in {@code releases.txt} whose guide installs a site. */
+    public static List<Scenario> all() {
+        return Release.since(FIRST_WITH_A_SITE).stream()
+                .<Scenario>map(EarlierGuide::new)
+                .toList();
+    }
+
+    @Override
+    public String name() {
+        return "guide-" + release.version();
+    }
+
+    @Override
+    public String description() {
+        return "the guide of release " + release.version() + ", word for word, with today's package";
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        Hosts.require("git");
+        String page = release.commit() + ":docs/get-started.md";
+        EndedProgram guide = EndedProgram.in(Machine.tree(), List.of("git", "show", page));
+        if (!guide.isGood()) {
+            throw new MissingToolException(
+                    "needs the git history of release " + release.version() + ": " + guide.said());
+        }
+        // Beside the placeholders that every reader replaces, only the package's name changes.
+        String today = Hosts.archive().toFile().getName().replace(".tar.gz", "");
+        GetStarted.follow(stage, new Recipe(page, guide.said().replace("tidemark-" + release.version(), today)));
+    }
+}
