@@ -47,6 +47,7 @@ class ArchitectureTest {
     static final ArchRule settingsAndWireWorkWithoutRocketMq = noClasses()
             .that()
             .resideInAnyPackage(
+                    "io.tidemark.broker.installer",
                     "io.tidemark.broker.settings",
                     "io.tidemark.broker.wire",
                     "io.tidemark.broker.lag",

@@ -269,14 +269,6 @@ class SiteTest {
     }
 
     @Test
-    void userOfAStoppedBrokerIsNotGuessed() {
-        String before = run(listing("mq"));
-
-        assertThat(run("! site/brokers/install mq mq/conf/broker.conf")).contains("--user");
-        assertThat(run(listing("mq"))).isEqualTo(before);
-    }
-
-    @Test
     void settingsNameRocketMqByItsLinkInAnyScript() throws IOException {
         run("link=$'\\xe6\\xb6\\x88 mq'; ln -s mq \"$link\"; " + INSTALL.replace(" mq ", " \"$link\" ")
                 + "; rm \"$link\"");

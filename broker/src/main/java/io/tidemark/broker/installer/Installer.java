@@ -1,0 +1,106 @@
+package io.tidemark.broker.installer;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/**
+ * The commands that {@code brokers/install} calls, as {@code COMMAND NAME=VALUE...}. Each writes its result to file
+ * descriptor 0, and warnings or a refusal to standard error. The exit code is the script's.
+ */
+public final class Installer {
+    private final Request request;
+    private final Path proc;
+    private final PrintStream err;
+
+    private Installer(Request request, Path proc, PrintStream err) {
+        this.request = request;
+        this.proc = proc;
+        this.err = err;
+    }
+
+    public static void main(String[] arguments) {
+        // A result may become a file's content. The JVM and its agents log to standard output, so that is not safe.
+        PrintStream result = new PrintStream(new FileOutputStream(FileDescriptor.in));
+        System.exit(run(arguments, Paths.get("/proc"), result, System.err));
+    }
+
+    static int run(String[] arguments, Path proc, PrintStream out, PrintStream err) {
+        if (arguments.length == 0) {
+            err.println("Only a site's brokers/install calls this class.");
+            return 2;
+        }
+        Installer installer =
+                new Installer(new Request(Arrays.asList(arguments).subList(1, arguments.length)), proc, err);
+        try {
+            out.write(installer.execute(arguments[0]).getBytes(ISO_8859_1));
+            return out.checkError() ? installer.refuse(Refusal.ofFile("cannot write a file. Is the disk full?")) : 0;
+        } catch (Refusal e) {
+            return installer.refuse(e);
+        } catch (IOException | IllegalArgumentException e) {
+            return installer.refuse(Refusal.ofFile("cannot check the installation: " + e + "."));
+        }
+    }
+
+    /** Returns the command's output as raw text. */
+    private String execute(String command) throws IOException, Refusal {
+        switch (command) {
+            case "probe":
+                return probe();
+            case "plan":
+                return new Plan(request, warning -> print("WARNING: " + warning)).make(proc);
+            case "add_settings":
+                return request.applyTo(BrokerConf.read(request.conf()), request.text("mode"))
+                        .raw();
+            case "remove_settings":
+                return removeSettings();
+            case "add_listener":
+                return Listeners.withPlugin(Lines.readRaw(request.path("listeners")));
+            case "remove_listener":
+                return Listeners.withoutPlugin(Lines.readRaw(request.path("listeners")));
+            case "other_users":
+                return request.home().otherUsers(request.conf()).stream()
+                        .map(name -> name + '\n')
+                        .collect(Collectors.joining());
+            default:
+                throw Refusal.ofUsage("unknown command " + command + ".");
+        }
+    }
+
+    /** Succeeds if this Java can do the other commands. A JVM cannot open a name that its locale does not decode. */
+    private String probe() throws Refusal {
+        if (!new File(request.text("conf")).exists() || !new File(request.text("home")).exists()) {
+            throw Refusal.ofFile("this Java cannot open the broker's files.");
+        }
+        return "ok";
+    }
+
+    private String removeSettings() throws IOException, Refusal {
+        BrokerConf conf = BrokerConf.read(request.conf());
+        String edited = conf.withoutPlugin().raw();
+        // A broker without the plug-in erases the settings when it rewrites its file.
+        if (edited.equals(conf.raw()) && !request.home().lists(request.conf())) {
+            throw Refusal.ofFile(
+                    request.conf() + " has no settings of the plug-in. Name the file that the broker gets with -c.");
+        }
+        return edited;
+    }
+
+    private int refuse(Refusal refusal) {
+        print("install: " + refusal.getMessage() + " Nothing was changed.");
+        return refusal.exitCode;
+    }
+
+    /** A text can come from a file or another user's command line, and must not control the terminal. */
+    private void print(String message) {
+        err.println(message.replaceAll("[\\p{Cc}\\p{Cf}]", "?"));
+    }
+}

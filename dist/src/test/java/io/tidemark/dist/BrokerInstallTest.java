@@ -1,0 +1,232 @@
+package io.tidemark.dist;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.failover.cluster.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a site's {@code brokers/install} accepts and refuses, and how it treats the user's files. */
+class BrokerInstallTest {
+    private static final String WITHOUT_USER = "site/brokers/install mq mq/conf/broker.conf";
+    private static final String INSTALL = WITHOUT_USER + " --user $(id -u)";
+
+    /** No JVM starts with this option, so the script finds no Java. */
+    private static final String NO_JAVA = "export JAVA_TOOL_OPTIONS=-XX:+NoSuchOption; ";
+
+    private static final String LISTENERS =
+            "mq/conf/META-INF/service/org.apache.rocketmq.broker.transaction.AbstractTransactionalMessageCheckListener";
+
+    @TempDir
+    static Path directory;
+
+    /** An installation connects to the site's nodes, so they are on loopback, where nothing listens on this port. */
+    private static int port;
+
+    private final Path conf = directory.resolve("mq/conf/broker.conf");
+    private final List<Process> brokers = new ArrayList<>();
+
+    @BeforeAll
+    static void writeSite() throws IOException {
+        port = new FreePorts().nextRange("127.0.0.1", 3);
+        run("tar -xzf '" + System.getProperty("tidemark.package") + "' --strip-components=1");
+        run("bin/site site --nodes 127.0.0.1 --brokers \"eu-*\" --port " + port);
+        run("chmod a+x .; cp \"$BASH\" java; echo 'echo; read -r' >idle");
+    }
+
+    @BeforeEach
+    void installRocketMq() {
+        run("rm -rf mq store; mkdir -p mq/{lib,conf} store; touch mq/lib/rocketmq-broker-5.jar");
+        run("printf '%s\\n' brokerName=eu-1 storePathRootDir=$PWD/store >mq/conf/broker.conf");
+    }
+
+    @AfterEach
+    void stopBrokers() throws InterruptedException {
+        for (Process broker : brokers) {
+            broker.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void stoppedBrokerNeedsNoUser() {
+        assertThat(run(WITHOUT_USER)).contains("runs as " + run("id -un"), "owns the broker's store");
+    }
+
+    @Test
+    void secretGoesToTheOwnerOfTheStore() {
+        assumeRoot();
+
+        assertThat(run("chown nobody store; " + WITHOUT_USER)).contains("runs as nobody");
+        assertThat(run("stat -c %U:%a mq/conf/tidemark/secret")).isEqualTo("nobody:400");
+    }
+
+    @Test
+    void stoppedBrokerBesideARunningOneIsInstalled() throws IOException {
+        run("printf '%s\\n' brokerName=eu-2 listenPort=11911 storePathRootDir=/other >mq/conf/other.conf");
+        startBroker("mq", "-c mq/conf/other.conf");
+
+        assertThat(run(INSTALL)).contains("WARNING: the broker that runs from", "Installed");
+    }
+
+    @Test
+    void copyOfTheRunningBrokersFileIsRefused() throws IOException {
+        run("cp mq/conf/{broker,used}.conf");
+        startBroker("mq", "-c mq/conf/used.conf");
+
+        assertThat(run(INSTALL + " || echo code $?")).contains("used.conf with -c", "Nothing was changed", "code 2");
+        assertThat(run(INSTALL + " --next-start")).contains("Installed");
+    }
+
+    @Test
+    void nextReleaseOfRocketMqIsInstalledWhileThePreviousOneRuns() throws IOException {
+        run("rm -rf previous; cp -a mq previous");
+        startBroker("previous", "-c mq/conf/broker.conf");
+
+        assertThat(run(INSTALL)).contains("does not use the jars of", "Installed");
+    }
+
+    @Test
+    void systemPropertyIsRefusedOnlyIfItDefeatsTheInstallation() throws IOException {
+        startBroker("mq", "-Dtidemark.mode=full -Dtidemark.account=broker -c mq/conf/broker.conf");
+
+        assertThat(run("! " + INSTALL + " --mode observe")).contains("-Dtidemark.mode", "Nothing was changed");
+        assertThat(run(INSTALL + " --mode full")).contains("WARNING: the broker runs with -Dtidemark.", "Installed");
+    }
+
+    @Test
+    void brokerMovesToAnotherSiteUnlessItSharesItsDirectory() {
+        run("bin/site other --nodes 127.0.0.1 --brokers 'eu-*' --port " + port + "; " + INSTALL);
+
+        assertThat(run(INSTALL.replace("site/", "other/"))).contains("another site", "Installed");
+        assertThat(run("cp mq/conf/{broker,slave}.conf; ! " + INSTALL.replace("broker.conf", "slave.conf")))
+                .contains("another site", "Nothing was changed");
+    }
+
+    @Test
+    void olderDirectoryThatTakesNothingBackIsAccepted() {
+        run("cp -a site later; bin/site later --accounts alice; " + INSTALL.replace("site/", "later/"));
+        String record = run("cat mq/conf/tidemark/site");
+
+        assertThat(run(INSTALL + " --mode full")).contains("is outdated", "in full mode");
+        assertThat(run("cat mq/conf/tidemark/site")).isEqualTo(record);
+    }
+
+    @Test
+    void userWhoCannotEnterTheDirectoryYetGetsAWarning() {
+        assumeRoot();
+
+        assertThat(run("chmod 700 mq/conf; " + WITHOUT_USER + " --user nobody")).contains("cannot enter", "Installed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "broker\\u004eame=eu\\-1\n",
+                "brokerName=eu-1\rtidemarkMode=observe\r",
+                "brokerName=eu-1\nbrokerClusterName=observe\ntidemarkServers=a:1\n",
+                "brokerName=eu-1\ntidemarkServers=a:1\ntidemarkmode=full\n"
+            })
+    void fileThatTheBrokerReadsIsAccepted(String text) throws IOException {
+        Files.writeString(conf, text, ISO_8859_1);
+
+        assertThat(run(INSTALL)).contains("OK       settings: brokerName=eu-1");
+    }
+
+    @Test
+    void filesKeepTheirLinksAndPermissions() {
+        run("rm -f hard own; ln mq/conf/broker.conf hard; chmod 640 hard; echo com.example.Own >own");
+        run("mkdir -p mq/conf/META-INF/service; ln -s $PWD/own " + LISTENERS + "; " + INSTALL);
+
+        assertThat(run("stat -c %h:%a mq/conf/broker.conf; cat hard")).contains("2:640", "tidemarkServers");
+        assertThat(run("cat own")).isEqualTo("io.tidemark.broker.TidemarkPlugin\ncom.example.Own");
+        assertThat(run(INSTALL + " --undo >/dev/null; cat hard own")).doesNotContain("tidemark");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "com.example.Own\nio.tidemark.broker.TidemarkPlugin\n"})
+    void plugInBecomesTheFirstListener(String listeners) throws IOException {
+        run("mkdir -p mq/conf/META-INF/service");
+        Files.writeString(directory.resolve(LISTENERS), listeners);
+
+        run(INSTALL);
+
+        assertThat(run("head -n 1 " + LISTENERS)).isEqualTo("io.tidemark.broker.TidemarkPlugin");
+    }
+
+    @Test
+    void undoKeepsTheJarForABrokerInAnEditedList() {
+        run("cp mq/conf/{broker,slave}.conf; " + INSTALL + "; " + INSTALL.replace("broker.conf", "slave.conf"));
+        run("printf 'conf/broker.conf\\r\\nconf/slave.conf' >mq/conf/tidemark/used-by");
+
+        assertThat(run(INSTALL + " --undo; ls mq/lib")).contains("stays for conf/slave.conf", "tidemark-broker");
+    }
+
+    @Test
+    void logOfTheJvmDoesNotEndInTheFile() {
+        String before = run("cat mq/conf/broker.conf");
+
+        run("export JAVA_TOOL_OPTIONS=-XX:+PrintCommandLineFlags; " + INSTALL);
+
+        assertThat(run("tail -n +7 mq/conf/broker.conf")).isEqualTo(before);
+    }
+
+    @Test
+    void hostWithoutJavaGetsTheSameFiles() throws IOException {
+        run("mkdir -p mq/conf/META-INF/service; echo com.example.Own >" + LISTENERS);
+        String contents = "find mq -type f -exec cksum {} + | sort";
+        String before = run(contents);
+        run(WITHOUT_USER + " --mode full");
+        String installed = run(contents);
+
+        run(NO_JAVA + WITHOUT_USER + " --undo");
+        assertThat(run(contents)).isEqualTo(before);
+        assertThat(run(NO_JAVA + INSTALL + " --mode full; " + INSTALL)).contains("no usable Java", "in full mode");
+        assertThat(run(contents)).isEqualTo(installed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "brokerName=eu-1\na=b\\\ntidemarkMode=full\n",
+                "brokerName=eu-1\nbrokerName: us-1\n",
+                "brokerName=eu-1\rbrokerName=us-1\r"
+            })
+    void hostWithoutJavaRefusesAFileThatNeedsAParser(String text) throws IOException {
+        Files.writeString(conf, text, ISO_8859_1);
+
+        assertThat(run(NO_JAVA + "! " + INSTALL)).contains("JAVA_HOME", "Nothing was changed");
+        assertThat(conf).content(ISO_8859_1).isEqualTo(text);
+    }
+
+    /** Starts a process that looks like a broker in /proc: its name, its arguments and its open jar. */
+    private void startBroker(String home, String arguments) throws IOException {
+        String command = "exec ./java idle org.apache.rocketmq.broker.BrokerStartup %s 3<%s/lib/rocketmq-broker-5.jar"
+                .formatted(arguments, home);
+        Process broker = new ProcessBuilder("bash", "-c", command)
+                .directory(directory.toFile())
+                .start();
+        brokers.add(broker);
+        assertThat(broker.getInputStream().read()).isEqualTo('\n');
+    }
+
+    private static void assumeRoot() {
+        assumeTrue(run("id -u").equals("0"), "only root can install for another user");
+    }
+
+    private static String run(String commands) {
+        return EndedProgram.in(directory, List.of("bash", "-ec", commands)).requireSuccess();
+    }
+}

@@ -1,0 +1,85 @@
+# shellcheck shell=bash
+# Finds a Java, and runs the plug-in's jar for a broker's install script. Source this file.
+# shellcheck disable=SC2154 # that script sets the variables
+
+java=''
+
+# Prints the directory in /proc of each process that has a broker's arguments.
+broker_processes() {
+    local main='org\.apache\.rocketmq\.(broker\.Broker|proxy\.Proxy)Startup'
+    { grep -lsxzE "$main" /proc/[0-9]*/cmdline || true; } | xargs -r dirname
+}
+
+# This script runs as root, so it takes a Java from a process or from /opt only if no other user owns it.
+java_candidates() {
+    local process file
+    printf '%s\n' "${JAVA_HOME:+$JAVA_HOME/bin/java}" "$(command -v java)"
+    printf '%s\n' /usr/{lib/jvm,lib64/jvm,java,local}/*/bin/java /usr/java/bin/java
+    for process in $(broker_processes); do
+        file=$(readlink "$process/exe") || continue
+        if [[ $file == */bin/java && -O $file ]]; then echo "$file"; fi
+    done
+    for file in /opt/*/bin/java; do
+        if [[ -O $file ]]; then echo "$file"; fi
+    done
+}
+
+# Sets `java` to the first one that can run the jar, or leaves it empty.
+find_java() {
+    local candidates
+    mapfile -t candidates < <(java_candidates)
+    for java in "${candidates[@]}"; do
+        if [[ -x $java && $(ask probe 2>/dev/null) == ok ]]; then return; fi
+    done
+    java=''
+    check_plain_files
+}
+
+# Runs a command of the jar's class Installer, which changes no file. A refusal has its own message and exit code.
+ask() { # COMMAND
+    if [[ -z $java ]]; then
+        LC_ALL=C "plain_$1"
+    else
+        # A JVM may log to standard output, which must not end in a file. So the jar writes to descriptor 0.
+        "$java" -cp "$here/$jar" io.tidemark.broker.installer.Installer "$1" \
+            "home=$home" "conf=$conf" "listeners=$listeners" "jar=$here/$jar" "servers=$servers" "brokers=$brokers" \
+            "mode=$mode" "user=$user" "nextStart=$next_start" "caller=$EUID" "host=$HOSTNAME" 0>&1 1>&2
+    fi
+}
+
+# Fails for a user of a container who has no name on this host.
+user_name() {
+    id -un "$user" 2>/dev/null
+}
+
+# Runs the jar's test of the settings and the nodes as the broker would: with its user, Java, directory and options.
+test_connection() {
+    local process=${plan[process]} command=("${java:-java}") directory=$home as_user=() sudo=() name
+    if [[ $user != "$EUID" ]]; then
+        as_user=(setpriv --reuid "$user" --regid "$user" --clear-groups)
+        sudo=(sudo "${as_user[@]}")
+        if name=$(user_name); then as_user=(runuser -u "$name" --) sudo=(sudo -u "$name"); fi
+        [[ -z $name || -n $process ]] || "${as_user[@]}" test -x "$files" ||
+            warn "the user $name cannot enter $files, which has the secret. Correct the permissions, or --user."
+    fi
+    if [[ -n $process ]] && ((!next_start)); then
+        directory=$process/cwd
+        mapfile -t command < <(broker_command "$process")
+    fi
+    command+=(-jar "$lib/$jar" "$conf")
+    if [[ -z $java ]]; then
+        warn "the connection was not tested. Test it with the broker's Java:"
+    else
+        echo 'Testing the settings, and the connection to each node:'
+        if (cd "$directory" && "${as_user[@]}" "${command[@]}" </dev/null); then return; fi
+        warn 'the test has failed. The plug-in stays installed. Correct the cause first, and repeat the test with:'
+    fi
+    echo " $(printf ' %q' "${sudo[@]}" "${command[@]}")" >&2
+}
+
+# Prints a running broker's Java if this host has it, and its options for the plug-in.
+broker_command() { # PROCESS
+    local file
+    if file=$(readlink "$1/exe") && [[ -x $file ]]; then echo "$file"; else echo "$java"; fi
+    grep -z '^-Dtidemark\.' "$1/cmdline" | tr '\0' '\n'
+}
