@@ -10,6 +10,7 @@ import io.tidemark.client.TidemarkConnection;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,7 +139,8 @@ class PackageTest {
         Path absolute = Files.createSymbolicLink(directory.resolve("link to " + name), Path.of(program(name)));
         Path relative = Files.createSymbolicLink(directory.resolve(name), absolute.getFileName());
 
-        assertThat(run(List.of(relative.toString(), "--version"))).isEqualTo("tidemark " + version() + "\n");
+        assertThat(EndedProgram.withoutMachineOptions(run(List.of(relative.toString(), "--version"))))
+                .isEqualTo("tidemark " + version() + "\n");
     }
 
     @Test

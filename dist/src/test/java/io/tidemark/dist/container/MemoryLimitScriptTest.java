@@ -75,6 +75,7 @@ class MemoryLimitScriptTest {
         int port = ports.next("127.0.0.1");
         List<String> node = inCgroup(
                 membership,
+                JVM,
                 "TIDEMARK_STORE_PATH_ROOT_DIR=" + directory.resolve("data"),
                 "TIDEMARK_NODE_ID=n1",
                 "TIDEMARK_MEMBERS=n1=127.0.0.1:" + ports.next("127.0.0.1"),
@@ -84,7 +85,7 @@ class MemoryLimitScriptTest {
                 "TIDEMARK_CACHE_DIR=off",
                 script("server"),
                 "--form");
-        List<String> status = List.of(script("tidemark"), "cluster", "status", "--servers", "127.0.0.1:" + port);
+        List<String> status = List.of(script("tidemark"), "cluster", "status", "--server", "127.0.0.1:" + port);
         String warning = "the memory limit of 700 MiB is too low for TIDEMARK_HEAP=512m";
 
         try (JavaProcess process = JavaProcess.start(directory, new ProcessBuilder(node))) {

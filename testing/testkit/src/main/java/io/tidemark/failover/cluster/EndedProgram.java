@@ -39,14 +39,21 @@ public record EndedProgram(int code, String said) {
             try (OutputStream to = process.getOutputStream()) {
                 to.write(input.getBytes(UTF_8));
             }
-            String said = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-            return new EndedProgram(process.waitFor(), said);
+            String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+            return new EndedProgram(
+                    process.waitFor(), withoutMachineOptions(said).strip());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted in " + String.join(" ", program.command()), e);
         }
+    }
+
+    /** Removes the line with which each JVM reports the {@code JAVA_TOOL_OPTIONS} of the developer's machine. */
+    public static String withoutMachineOptions(String output) {
+        String options = System.getenv("JAVA_TOOL_OPTIONS");
+        return options == null ? output : output.replace("Picked up JAVA_TOOL_OPTIONS: " + options + "\n", "");
     }
 
     /** Returns whether the program succeeded. */

@@ -37,7 +37,7 @@ class LossyDisksTest {
 
     @Test
     void powerCutKeepsConfirmedWritesAndIsInvisibleToProcesses() throws Exception {
-        assumeTrue(Requirement.LOOP_DEVICE.isMet(), Requirement.LOOP_DEVICE.what());
+        assumeTrue(Requirement.LOOP_DEVICE.isMet(), "needs " + Requirement.LOOP_DEVICE.what());
         try (LossyDisks disks = new LossyDisks(directory);
                 LocalCluster cluster = new LocalCluster(
                         directory,
