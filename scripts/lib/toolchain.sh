@@ -58,8 +58,7 @@ tune_maven() { # GARBAGE-COLLECTOR OPTION...
     local collector
     collector=$(default_collector "$1" "${MAVEN_OPTS:-}")
     shift
-    # Maven ends before the optimizing compiler pays off.
-    export MAVEN_OPTS="-XX:TieredStopAtLevel=1 $collector ${*:-} ${MAVEN_OPTS:-}"
+    export MAVEN_OPTS="$collector ${*:-} ${MAVEN_OPTS:-}"
 }
 
 checksums() { # FILE...
