@@ -46,8 +46,7 @@ public final class LoadedBroker implements InstallationTarget {
         MixAll.properties2Object(brokerConf, broker);
         MixAll.properties2Object(brokerConf, files);
         files.setStorePathRootDir(store.toString());
-        // With TLS, each server would generate an RSA key, which takes seconds.
-        TlsSystemConfig.tlsMode = TlsMode.DISABLED;
+        disableTls();
         controller = new BrokerController(broker, new NettyServerConfig(), new NettyClientConfig(), files);
         controller.getConfiguration().registerConfig(brokerConf);
         if (!controller.initialize()) {
@@ -56,6 +55,11 @@ public final class LoadedBroker implements InstallationTarget {
         lines.start();
         log.detachAndStopAllAppenders();
         log.addAppender(lines);
+    }
+
+    /** With TLS, each server would generate an RSA key, which takes seconds. The switch is that of this test's copy of RocketMQ. */
+    private static void disableTls() {
+        TlsSystemConfig.tlsMode = TlsMode.DISABLED;
     }
 
     @Override
