@@ -101,7 +101,7 @@ public final class SiteUnderSystemd implements Scenario {
         requireText(hosts.node(1).run("! old/install"), "would take back");
         hosts.node(1).run("cmp n1/n1.crt /etc/tidemark/tls/n1.crt; test ! -e /etc/tidemark/n2.conf");
         requireText(hosts.desk().run("! SUDO_USER=alice site/operator/install"), "has the account alice");
-        requireText(hosts.desk().run("! site/operator-alice/install"), "--user");
+        requireText(hosts.desk().run("useradd -m bob; ! SUDO_USER=bob site/operator-alice/install"), "--user");
     }
 
     private static void removePerson(Hosts hosts, Recipe page) {
