@@ -63,7 +63,7 @@ public sealed interface PositionLag permits Results.QueueLag {
 
     /**
      * Returns why the group does not read its messages, if that is known, such as {@code mixed-filters} or {@code paused}.
-     * docs/using/lag.md lists the causes. Newer nodes may add more.
+     * docs/reference/codes.md lists the causes. Newer nodes may add more.
      */
     Optional<String> cause();
 

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * A kind of progress that the plug-in does not protect, or a risk in its settings. Nodes only pass the texts on.
- * docs/reference/cli.md lists the kinds.
+ * docs/reference/codes.md lists the kinds.
  */
 public enum Gap {
     LATE_COMMITS(

@@ -1,6 +1,6 @@
 package io.tidemark.broker.wire;
 
-/** The reason why a group does not read a queue's messages. docs/using/lag.md explains each. */
+/** The reason why a group does not read a queue's messages. docs/reference/codes.md explains each. */
 public enum QueueCause {
     MIXED_SUBSCRIPTIONS(1),
     DUPLICATE_CLIENT_IDS(2),

@@ -4,7 +4,7 @@ import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.Forecast;
 
-/** Why a member may not protect its consumers in the next failure. docs/operating/alerts.md has the runbook. */
+/** Why a member may not protect its consumers in the next failure. docs/reference/codes.md explains each. */
 public enum Risk {
     STARTING(
             Forecast.Outcome.UNKNOWN,

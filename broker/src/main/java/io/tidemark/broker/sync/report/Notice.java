@@ -1,6 +1,6 @@
 package io.tidemark.broker.sync.report;
 
-/** The events that an operator must learn of, each with its cause and remedy. docs/operating/alerts.md has the runbook. */
+/** The events that an operator must learn of, each with its cause and remedy. docs/reference/codes.md explains each. */
 public enum Notice {
     OTHER_LOG("the broker keeps its own offsets, because Tidemark's refer to another message log. If the store is the"
             + " wrong one or is not mounted, stop the broker and start it on the right store; if the old log is lost for"

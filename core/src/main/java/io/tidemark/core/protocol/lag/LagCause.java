@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason why a group does not read a queue's messages; docs/using/lag.md explains each. Responses and the client's
+ * The reason why a group does not read a queue's messages; docs/reference/codes.md explains each. Responses and the client's
  * API carry the {@link #token}, so that later versions can add causes.
  */
 public enum LagCause {
