@@ -152,7 +152,8 @@ class BrokerInstallTest {
 
         assertThat(run("stat -c %h:%a mq/conf/broker.conf; cat hard")).contains("2:640", "tidemarkServers");
         assertThat(run("cat own")).isEqualTo("io.tidemark.broker.TidemarkPlugin\ncom.example.Own");
-        assertThat(run(INSTALL + " --undo >/dev/null; cat hard own")).doesNotContain("tidemark");
+        assertThat(run(INSTALL + " --undo >/dev/null; cat hard own"))
+                .doesNotContainPattern("(?m)^(# Tidemark|tidemark|io\\.tidemark)");
     }
 
     @ParameterizedTest

@@ -85,7 +85,8 @@ class MemoryLimitScriptTest {
                 "TIDEMARK_CACHE_DIR=off",
                 script("server"),
                 "--form");
-        List<String> status = List.of(script("tidemark"), "cluster", "status", "--server", "127.0.0.1:" + port);
+        List<String> status =
+                List.of(script("tidemark"), "cluster", "status", "--output", "json", "--server", "127.0.0.1:" + port);
         String warning = "the memory limit of 700 MiB is too low for TIDEMARK_HEAP=512m";
 
         try (JavaProcess process = JavaProcess.start(directory, new ProcessBuilder(node))) {
