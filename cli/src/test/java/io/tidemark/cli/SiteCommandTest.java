@@ -65,6 +65,11 @@ class SiteCommandTest {
     }
 
     @Test
+    void learnerThatKnowsNoVoterCannotTell() throws IOException {
+        assertRefused(restart(learner("n1"), learner("n2"), learner("n3")), "it reports no voter");
+    }
+
+    @Test
     void twoVotersGetAWarningWhileBothAreHealthy() throws IOException {
         CommandRun result = restart(voter("n1"), voter("n2"));
 

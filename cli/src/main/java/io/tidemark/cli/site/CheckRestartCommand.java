@@ -78,9 +78,15 @@ final class CheckRestartCommand implements Callable<Integer> {
     public Integer call() throws IOException, CommandFailedException {
         Cluster cluster = read();
         boolean isLearner = cluster.members.stream().anyMatch(member -> member.name.equals(node) && !member.voter);
-        // Neither a node that waits for its cluster nor a learner has a vote.
-        if (!cluster.clusterId.isEmpty() && !isLearner) {
-            requireMajority(cluster.members.stream().filter(Member::voter).toList());
+        if (cluster.clusterId.isEmpty()) {
+            return ExitCode.DONE; // a node that waits for its cluster has no vote
+        }
+        List<Member> voters = cluster.members.stream().filter(Member::voter).toList();
+        if (voters.isEmpty()) {
+            throw new CommandFailedException(ExitCode.FAILED, unknown("it reports no voter"));
+        }
+        if (!isLearner) {
+            requireMajority(voters);
         }
         return ExitCode.DONE;
     }
@@ -100,9 +106,6 @@ final class CheckRestartCommand implements Callable<Integer> {
     }
 
     private void requireMajority(List<Member> voters) throws CommandFailedException {
-        if (voters.isEmpty()) {
-            throw new CommandFailedException(ExitCode.FAILED, unknown("it reports no voter"));
-        }
         List<Member> others =
                 voters.stream().filter(voter -> !voter.name.equals(node)).toList();
         List<String> problems = others.stream()
