@@ -7,11 +7,15 @@ readonly plugin=io.tidemark.broker.TidemarkPlugin
 readonly java_remedy="Name a Java 8 or newer, as in: sudo JAVA_HOME=/opt/jdk $0 ..."
 
 check_plain_files() {
-    local keys='(tidemark\w*|brokerName|storePathRootDir)'
-    local utf16_or_lone_cr='\x00|\r.' continued_or_escaped_key='^(?!\s*[#!])(.*\\\r?$|[^=]*\\)'
-    local other_form="^(?!$keys *=)(\\s|\\xef\\xbb\\xbf)*$keys"
-    ! LC_ALL=C grep -qaP "$utf16_or_lone_cr|$continued_or_escaped_key|$other_form" "$conf" ||
+    local keys='(tidemark\w*|brokerName|storePathRootDir)' blanks='[ \t\f]*' continued='\\\r?\n'
+    local other_form="^(?!$blanks$keys *=)(\\s|\\xef\\xbb\\xbf)*$keys"
+    local in_continuation="^$blanks$keys.*$continued|$continued$blanks($keys|#)|\\\\\\r?\\z"
+    local escaped_key='(?<!\\\n)(?<!\\\r\n)^(?![ \t]*[#!])[^=\n]*\x5c'
+    # The first pattern also finds UTF-16, and lines that end with a CR alone.
+    if LC_ALL=C grep -qaP "\\x00|\\r.|$other_form" "$conf" ||
+        LC_ALL=C grep -qazP "(?m)$in_continuation|$escaped_key" "$conf"; then
         refuse "no usable Java was found, and $conf has lines that are not plain KEY=VALUE." "$java_remedy"
+    fi
     ! LC_ALL=C grep -qP '[^ -~]|\x5c' <<<"$files" ||
         refuse "no usable Java was found, and the name of $home is not plain ASCII." "$java_remedy"
     warn 'no usable Java was found, so the arguments are not compared with a running broker.' "$java_remedy"
@@ -19,7 +23,7 @@ check_plain_files() {
 
 plain_value() { # KEY
     local line
-    line=$(grep -a "^$1 *=" "$conf" | tail -n 1 | tr -d '\r') || true
+    line=$(grep -a "^\s*$1 *=" "$conf" | tail -n 1 | tr -d '\r') || true
     read -r line <<<"${line#*=}"
     echo "$line"
 }
@@ -30,6 +34,8 @@ plain_plan() {
     plain_check_name "${name:-$HOSTNAME}"
     [[ -n $chosen ]] || chosen=$(plain_value tidemarkMode)
     [[ -n $chosen$(plain_value tidemarkServers) ]] || chosen=observe
+    # The plug-in's default. A misspelt key might have meant the other mode.
+    [[ -n $chosen ]] || grep -qaiE '^\s*tidemark.?mode' "$conf" || chosen=full
     [[ ${chosen,,} =~ ^(observe|full)$ ]] || refuse "cannot tell the mode of $conf. Choose one with --mode." 2
     grep -qixE 'true|false|' <<<"$(plain_value tidemarkStrict)" ||
         refuse "cannot tell whether tidemarkStrict in $conf is valid. Write true or false." 2
@@ -68,14 +74,14 @@ plain_user() {
 plain_add_settings() {
     printf '%s\n' '# Tidemark' "tidemarkServers=$servers" "tidemarkMode=$mode" "tidemarkTlsTrust=$files/ca.crt" \
         tidemarkAccount=broker "tidemarkSecretKeyFile=$files/secret"
-    without_lines '# Tidemark\r?$|tidemark(Servers|Mode|TlsTrust|Account|SecretKey|SecretKeyFile) *=' "$conf"
+    without_lines '# Tidemark\r?$|\s*tidemark(Servers|Mode|TlsTrust|Account|SecretKey|SecretKeyFile) *=' "$conf"
 }
 
 plain_remove_settings() {
-    grep -qa ^tidemark "$conf" ||
+    grep -qa '^\s*tidemark' "$conf" ||
         grep -qsxF -e "$conf" -e "$(realpath --relative-base="$home" "$conf")" "$files/used-by" ||
         refuse "$conf has no settings of the plug-in. Name the file that the broker gets with -c."
-    without_lines '# Tidemark\r?$|tidemark\w+ *=' "$conf"
+    without_lines '# Tidemark\r?$|\s*tidemark\w+ *=' "$conf"
 }
 
 plain_add_listener() {

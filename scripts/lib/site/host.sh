@@ -8,13 +8,13 @@ here=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/java.sh"
 
 readonly site_record=/etc/tidemark/site
-declare -A staged=() # the files that `commit` replaces
+declare -A staged=() # the files that `commit` replaces, each with its method: rename or overwrite
 temporary=()         # the directories to delete at the end
 unpacked=''          # a release that `commit_with_package` moves into place
 
 clean_up() {
     local target
-    for target in "${!staged[@]}"; do rm -f "$target.tidemark-new"; done
+    for target in "${!staged[@]}"; do rm -f "$target".tidemark-{new,old}; done
     ((${#temporary[@]} == 0)) || rm -rf "${temporary[@]}"
 }
 
@@ -69,17 +69,56 @@ unpack() { # DIRECTORY ARGUMENT-OF-TAR...
 # Writes a file beside its target. No target changes before `commit`, so a full disk changes none.
 stage() { # OWNER[:GROUP] MODE SOURCE TARGET
     local new=$4.tidemark-new
-    staged[$4]=1
+    staged[$4]=rename
     if ! { install -D -m 600 "$3" "$new" && chown "$1" "$new" && chmod "$2" "$new"; }; then
         refuse "cannot write $4. Correct the cause above, or use sudo."
     fi
 }
 
-# Replaces each file in one step, so that a running process reads either the old or the new one.
-commit() {
+# A rename is one step, so that a running process reads either the old or the new file. It would leave a file's other
+# hard links with the old content, so such a file is overwritten. Its blocks are kept, so that `roll_back` needs none.
+replace() { # TARGET new|old
+    if [[ ${staged[$1]} == overwrite ]]; then
+        dd if="$1.tidemark-$2" of="$1" conv=notrunc status=none && truncate -r "$1.tidemark-$2" "$1"
+    else
+        mv -f "$1.tidemark-$2" "$1"
+    fi
+}
+
+roll_back() { # TARGET...
     local target
-    for target in "${!staged[@]}"; do mv -f "$target.tidemark-new" "$target"; done
+    for target; do
+        if [[ ! -e $target.tidemark-old ]]; then
+            rm -f "$target"
+        elif ! replace "$target" old; then
+            staged=()
+            die "cannot restore $target. Copy each FILE.tidemark-old to its FILE, and run this again: $*"
+        fi
+    done
+}
+
+# Replaces all staged files or none, and then runs COMMAND. No signal ends it halfway.
+commit() { # COMMAND
+    local target touched=()
+    trap '' HUP INT TERM
+    for target in "${!staged[@]}"; do
+        rm -f "$target.tidemark-old"
+        [[ ! -e $target ]] || cp -a "$target" "$target.tidemark-old" ||
+            refuse "cannot keep a copy of $target. Correct the cause above."
+    done
+    for target in "${!staged[@]}"; do
+        if replace "$target" new; then
+            touched+=("$target")
+        else
+            [[ ${staged[$target]} == rename ]] || cmp -s "$target"{,.tidemark-old} || touched+=("$target")
+            roll_back ${touched[@]+"${touched[@]}"}
+            refuse "cannot replace $target. Correct the cause above."
+        fi
+    done
+    "$1"
+    for target in "${!staged[@]}"; do rm -f "$target".tidemark-{new,old}; done
     staged=()
+    trap - HUP INT TERM
 }
 
 # A record has the ids of a site and of one run of bin/site. 0.6.0 wrote only the first, and its scripts expect no more.
@@ -170,10 +209,13 @@ stage_units() { # UNIT...
     for name; do stage root 644 "$package/conf/systemd/$name" "/etc/systemd/system/$name"; done
 }
 
-commit_with_package() {
+activate_package() {
     [[ -z $unpacked ]] || mv "$unpacked" "/opt/tidemark-$version"
     [[ $package == /opt/tidemark ]] || ln -sfn "tidemark-$version" /opt/tidemark
-    commit
+}
+
+commit_with_package() {
+    commit activate_package
     # Red Hat's sudo does not search /usr/local/bin.
     [[ -e /usr/bin/tidemark ]] || ln -s /usr/local/bin/tidemark /usr/bin/tidemark 2>/dev/null ||
         echo '/usr/bin is read-only. If sudo does not find tidemark, write /usr/local/bin/tidemark.'

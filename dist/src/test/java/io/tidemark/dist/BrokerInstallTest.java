@@ -24,6 +24,8 @@ class BrokerInstallTest {
     private static final String WITHOUT_USER = "site/brokers/install mq mq/conf/broker.conf";
     private static final String INSTALL = WITHOUT_USER + " --user $(id -u)";
 
+    private static final String CONTENTS = "find mq -type f -exec cksum {} + | sort";
+
     /** No JVM starts with this option, so the script finds no Java. */
     private static final String NO_JAVA = "export JAVA_TOOL_OPTIONS=-XX:+NoSuchOption; ";
 
@@ -187,15 +189,14 @@ class BrokerInstallTest {
     @Test
     void hostWithoutJavaGetsTheSameFiles() throws IOException {
         run("mkdir -p mq/conf/META-INF/service; echo com.example.Own >" + LISTENERS);
-        String contents = "find mq -type f -exec cksum {} + | sort";
-        String before = run(contents);
+        String before = run(CONTENTS);
         run(WITHOUT_USER + " --mode full");
-        String installed = run(contents);
+        String installed = run(CONTENTS);
 
         run(NO_JAVA + WITHOUT_USER + " --undo");
-        assertThat(run(contents)).isEqualTo(before);
+        assertThat(run(CONTENTS)).isEqualTo(before);
         assertThat(run(NO_JAVA + INSTALL + " --mode full; " + INSTALL)).contains("no usable Java", "in full mode");
-        assertThat(run(contents)).isEqualTo(installed);
+        assertThat(run(CONTENTS)).isEqualTo(installed);
     }
 
     @ParameterizedTest
@@ -203,6 +204,8 @@ class BrokerInstallTest {
             strings = {
                 "brokerName=eu-1\na=b\\\ntidemarkMode=full\n",
                 "brokerName=eu-1\nbrokerName: us-1\n",
+                "brokerName=eu-1\nbroker\\\nName=us-1\n",
+                "brokerName=eu-1\ntidemarkServers=a:1,\\\n b:1\n",
                 "brokerName=eu-1\rbrokerName=us-1\r"
             })
     void hostWithoutJavaRefusesAFileThatNeedsAParser(String text) throws IOException {
@@ -210,6 +213,76 @@ class BrokerInstallTest {
 
         assertThat(run(NO_JAVA + "! " + INSTALL)).contains("JAVA_HOME", "Nothing was changed");
         assertThat(conf).content(ISO_8859_1).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "  brokerName=eu-1\n\ttidemarkMode=full\n",
+                "namesrvAddr=a:1;\\\r\n  b:1;\\\r\n  c:1\r\nbrokerName=eu-1\r\ntidemarkMode=full\r\n",
+                "brokerName=eu-1\ntidemarkServers=a:1\n"
+            })
+    void hostWithoutJavaAcceptsUsualFiles(String text) throws IOException {
+        Files.writeString(conf, text, ISO_8859_1);
+
+        assertThat(run(NO_JAVA + INSTALL)).contains("in full mode");
+        run(NO_JAVA + INSTALL + " --undo");
+        assertThat(conf).content(ISO_8859_1).isEqualTo(text.replaceAll("\t?tidemark.*\r?\n", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"secret", "ca.crt", "broker.conf", "site", "used-by"})
+    void fileThatCannotBeReplacedLeavesAllAsTheyWere(String name) {
+        String before = run(CONTENTS);
+        String failing = withStandIn("mv", "[[ $* != *" + name + ".tidemark-new* ]] || exit 1");
+
+        assertThat(run(failing + "! " + INSTALL)).contains(name, "Nothing was changed");
+        assertThat(run(CONTENTS)).isEqualTo(before);
+    }
+
+    @Test
+    void signalDoesNotStopTheReplacementHalfway() {
+        run(withStandIn("mv", "kill $PPID") + INSTALL);
+
+        assertThat(run("ls mq/lib mq/conf/tidemark; cat mq/conf/broker.conf"))
+                .contains("tidemark-broker", "secret", "ca.crt", "tidemarkServers");
+    }
+
+    /** Leaves more and more free pages, so that one attempt fails while it overwrites the file. */
+    @Test
+    void fullDiskDoesNotCutAFileWithTwoLinks() throws IOException {
+        String inNamespace = "unshare --map-root-user --mount ";
+        assumeTrue(
+                run(inNamespace + "mount -t tmpfs tmpfs store 2>/dev/null || echo no")
+                        .isEmpty(),
+                "cannot mount in a namespace");
+        Files.writeString(conf, "#" + "-".repeat(4000) + "\nbrokerName=eu-1\n");
+        Files.writeString(directory.resolve("attempts"), """
+                cp mq/conf/broker.conf original
+                for pages in {6..12}; do
+                    mount -t tmpfs -o nr_blocks=$pages tmpfs mq/conf
+                    cp original mq/conf/broker.conf
+                    ln mq/conf/broker.conf mq/conf/second
+                    if %s >/dev/null 2>&1; then echo installed && exit; fi
+                    cmp original mq/conf/second
+                done
+                """.formatted(INSTALL));
+
+        assertThat(run(inNamespace + "bash -e attempts")).isEqualTo("installed");
+    }
+
+    @Test
+    void numberThatIsNoUserIdIsRefused() {
+        assertThat(run("! " + WITHOUT_USER + " --user 99999999999")).contains("there is no user 99999999999");
+    }
+
+    /** Returns commands that put a program on the PATH that runs a line first, and then the real program. */
+    private static String withStandIn(String program, String line) {
+        run(
+                ("mkdir -p stand-ins; printf '%%s\\n' \"#!$BASH\" '%2$s' \"exec $(command -v %1$s) \"'\"$@\"' >stand-ins/%1$s;"
+                                + " chmod +x stand-ins/%1$s")
+                        .formatted(program, line));
+        return "PATH=$PWD/stand-ins:$PATH; ";
     }
 
     /** Starts a process that looks like a broker in /proc: its name, its arguments and its open jar. */

@@ -107,7 +107,7 @@ final class Plan {
                 && Arrays.equals(Files.readAllBytes(installed), jar)
                 && conf.pluginEntries().equals(edited.pluginEntries());
         return isUnchanged
-                ? "A new secret needs no restart. Restart the broker only if you have not done so since its settings last changed."
+                ? "The jar and the settings are unchanged, so a broker that already runs with them needs no restart."
                 : RESTART;
     }
 }
