@@ -7,7 +7,7 @@
 
     <groupId>io.tidemark</groupId>
     <artifactId>tidemark</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <packaging>pom</packaging>
     <name>Tidemark</name>
     <description>A replicated store of consumer offsets that speaks the RocketMQ remoting protocol.</description>

@@ -18,7 +18,7 @@ spec:
       type: RuntimeDefault
   initContainers:
     - name: tidemark-plugin
-      image: tidemark:0.7.0
+      image: tidemark:0.8.0
       securityContext:
         allowPrivilegeEscalation: false
         capabilities:
