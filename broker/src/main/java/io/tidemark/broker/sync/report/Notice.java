@@ -39,7 +39,7 @@ public enum Notice {
     FOREIGN_OFFSETS(
             "the broker does not use Tidemark, because tidemarkMode=observe would overwrite positions that come from an"
                     + " import or the consumer plug-in. Set tidemarkMode=full, which keeps the positions that the broker lacks, or"
-                    + " remove them with: tidemark offsets delete"),
+                    + " remove them with: tidemark brokers forget NAME --delete-positions"),
     FAILED_WRITES(
             "the broker could not write to its log, so RocketMQ may have dropped timer messages or retries. Their progress is only as"
                     + " safe as on stock from now on. Check the disk and the replicas, and then restart the broker or elect another master"),
