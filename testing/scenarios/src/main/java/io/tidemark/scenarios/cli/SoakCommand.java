@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         name = "soak",
         mixinStandardHelpOptions = true,
         description =
-                "Runs three nodes and a broker pair while topics and groups come and go, and records their memory, threads, open files and disk use. Needs Linux.")
+                "Runs three nodes, a broker pair and a stock pair while topics and groups come and go, and records their memory, threads, open files and disk use. Needs Linux.")
 final class SoakCommand implements Callable<Integer> {
 
     private final PrintWriter out;
