@@ -54,6 +54,7 @@ need_rocketmq() { # VERSION CONTEXT
         mkdir -p "$home"/{bin,conf}
     fi
     for name in mqbroker mqnamesrv mqadmin; do cp "$root/scripts/lib/stand-ins/launcher" "$home/bin/$name"; done
+    cp "$root/scripts/lib/stand-ins/mqshutdown" "$home/bin"
     cp "$root/scripts/lib/stand-ins/Dockerfile" "$2"
 }
 

@@ -17,7 +17,12 @@ services:
   tm2: {<<: *node, volumes: ["./site/n2:/etc/tidemark", "./site/n2:/etc/tidemark/tls"]}
   tm3: {<<: *node, volumes: ["./site/n3:/etc/tidemark", "./site/n3:/etc/tidemark/tls"]}
   namesrv: {image: localhost/tidemark-test/rocketmq, pull_policy: never, command: [sh, mqnamesrv]}
-  broker: {image: localhost/tidemark-test/rocketmq, pull_policy: never}
+  broker:
+    image: localhost/tidemark-test/rocketmq
+    pull_policy: never
+    # The engine must not start the old container again after mqshutdown.
+    restart: unless-stopped
+    volumes: ["./store:/home/rocketmq/store"]
 
 networks:
   default: {internal: true}

@@ -37,8 +37,13 @@ final class ComposeProject implements AfterEachCallback {
     /** Sets up a Compose file, with a resource that overrides its images and adds the test's services. */
     void use(String yaml, String override) throws IOException {
         Files.createDirectories(directory);
-        Files.writeString(directory.resolve("compose.yaml"), yaml);
+        edit(yaml);
         Files.copy(RESOURCES.resolve(override), directory.resolve("compose.override.yaml"));
+    }
+
+    /** Replaces the Compose file, and keeps its override. */
+    void edit(String yaml) throws IOException {
+        Files.writeString(directory.resolve("compose.yaml"), yaml);
     }
 
     /** Returns the output of shell commands, which must succeed. */

@@ -13,33 +13,54 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NeedsEngine
 class SiteBrokerTest {
 
+    private static final String STOCK_BROKER = """
+            services:
+              broker:
+                hostname: broker-a
+                command: [sh, mqbroker, -n, "namesrv:9876"]
+            """;
+
     @RegisterExtension
     final ComposeProject project = new ComposeProject();
 
     @BeforeEach
     void writeSite() throws IOException {
-        project.use(Manual.code("services:"), "site.yaml");
+        project.use(STOCK_BROKER, "site.yaml");
         project.run("tar -xzf '" + System.getProperty("tidemark.package") + "' --strip-components=1");
         project.run("bin/site site --nodes tm1,tm2,tm3 --brokers broker-a; cp -a site/brokers .");
     }
 
     @Test
-    void theManualsRecipeProtectsAnUnprivilegedBroker() throws IOException {
-        project.run("docker compose up --detach tm1 tm2 tm3 namesrv");
+    void theManualsRecipeProtectsAnUnprivilegedBrokerWithoutKillingIt() throws IOException {
+        project.run("install -d -o 3000 store; docker compose up --detach");
         project.run("docker compose exec tm1 tidemark cluster form --execute --timeout 300");
         assertThat(
                         project.awaitSuccess(
                                 "docker compose exec -e TIDEMARK_HTTP_PORT=7913 -e TIDEMARK_TLS_HTTP_ENABLE=true tm1 healthcheck"))
                 .contains("\"ready\":true")
                 .doesNotContain("verify error");
+        project.awaitSuccess("docker compose logs broker | grep 'boot success'");
 
         project.run(Manual.code("sudo install").replace("sudo ", ""));
-        project.run("docker compose up --detach broker");
+        project.edit(Manual.code("services:"));
+        replaceBroker(Manual.code("exec broker sh mqshutdown"));
         project.awaitSuccess("docker compose exec tm1 tidemark brokers list | grep -i 'broker-a.*observ'");
         assertThat(project.run("docker compose exec broker id -u")).isEqualTo("3000");
 
-        project.run("sed -i s/mode=observe/mode=full/ compose.yaml; docker compose up --detach broker");
+        replaceBroker(Manual.code("mode=full/"));
         project.awaitSuccess("docker compose exec tm1 tidemark brokers check broker-a | grep -w PROTECTED");
+    }
+
+    /** Only a clean stop deletes the store's file abort. The next broker logs whether it has found that file. */
+    private void replaceBroker(String commands) throws IOException {
+        project.run("test -e store/abort");
+        String before = project.inspect("broker", "{{.Id}}");
+
+        project.run(commands);
+
+        assertThat(project.inspect("broker", "{{.Id}}")).isNotEqualTo(before);
+        project.awaitSuccess("docker compose logs broker | grep 'boot success'");
+        assertThat(project.run(Manual.code("grep -o 'last shutdown"))).isEqualTo("last shutdown normally");
     }
 
     @ParameterizedTest
