@@ -47,6 +47,8 @@ public final class EarlierGuide implements Scenario {
         }
         // Beside the placeholders that every reader replaces, only the package's name changes.
         String today = Hosts.archive().toFile().getName().replace(".tar.gz", "");
-        GetStarted.follow(stage, new Recipe(page, guide.said().replace("tidemark-" + release.version(), today)));
+        String text = guide.said().replace("tidemark-" + release.version(), today);
+        // A release's commands must keep working, but their output may be reworded.
+        GetStarted.follow(stage, new Recipe(page, text.replaceAll("(?s)```text\n.*?```", "")));
     }
 }

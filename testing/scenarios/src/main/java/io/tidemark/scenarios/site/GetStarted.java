@@ -10,13 +10,14 @@ import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.ShownOutput;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Runs every code block of {@code docs/get-started.md}, on a master and a slave under traffic. */
+/** Runs every command of {@code docs/get-started.md} on a master and a slave under traffic, and checks the output that it shows. */
 public final class GetStarted implements Scenario {
     @Override
     public String name() {
@@ -86,9 +87,11 @@ public final class GetStarted implements Scenario {
 
         void pilot() throws Exception {
             report.note("the brokers run, and the guide begins");
-            hosts.desk().run(next("bin/site"));
-            hosts.install(1, next("cluster form"));
+            follow(hosts.desk(), "bin/site");
+            String form = next("cluster form");
+            compare("cluster form", guide.nextOutput(), hosts.install(1, form));
             install = next("brokers/install");
+            ShownOutput installed = guide.nextOutput();
             report.check(
                     "a file that the running broker does not use is refused",
                     () -> requireText(
@@ -101,9 +104,10 @@ public final class GetStarted implements Scenario {
                     "a second run asks for the restart too",
                     () -> requireText(runTwice(homes.get(0), install), "Now restart the broker"));
             gate = next("--allow-observing");
-            roll(home -> run(home, install), gate);
-            String figures = hosts.node(1).run(next("brokers report"));
-            report.note(figures);
+            for (String output : roll(home -> compare("brokers/install", installed, run(home, install)), gate)) {
+                compare("--allow-observing", guide.nextOutput(), output);
+            }
+            String figures = follow(hosts.node(1), "brokers report");
             report.check(
                     "the gate has passed after each restart, and the broker observes",
                     () -> List.of("OBSERVING", "allAckInSyncStateSet=false", "too early")
@@ -111,9 +115,12 @@ public final class GetStarted implements Scenario {
         }
 
         void grow() throws InterruptedException {
-            hosts.desk().run(next("bin/site"));
-            hosts.installAll(next("n1/install"));
-            hosts.node(1).run(next("member promote"));
+            follow(hosts.desk(), "bin/site");
+            String installNode = next("n1/install");
+            hosts.install(1, installNode);
+            compare("n2/install", guide.nextOutput(), hosts.install(2, installNode));
+            hosts.install(3, installNode);
+            follow(hosts.node(1), "member promote");
             report.check("the cluster has three nodes, and the broker observes without a restart", () -> {
                 requireText(hosts.node(3).run("tidemark cluster status"), "FOLLOWER");
                 requireText(hosts.node(3).run(gate), "OBSERVING");
@@ -123,17 +130,17 @@ public final class GetStarted implements Scenario {
 
         void protect() throws Exception {
             String full = next("--mode full");
+            ShownOutput installed = guide.nextOutput();
             roll(
                     home -> {
-                        run(home, full);
+                        compare("--mode full", installed, run(home, full));
                         // An operator drains the broker, which makes RocketMQ write its settings file.
                         home.broker().admin().updateSetting("brokerPermission", 4);
                         home.broker().admin().updateSetting("brokerPermission", 6);
                     },
                     gate);
-            String check = next("brokers check");
-            report.check(
-                    "the broker is protected", () -> requireText(hosts.node(1).run(check), "PROTECTED"));
+            String verdict = follow(hosts.node(1), "brokers check");
+            report.check("the broker is protected", () -> requireText(verdict, "PROTECTED"));
             report.check(
                     "a broker that runs with the jar needs no restart",
                     () -> requireText(runTwice(homes.get(0), full), "needs no restart"));
@@ -146,7 +153,7 @@ public final class GetStarted implements Scenario {
             Broker successor = replicas.awaitMasterAmong(replicas.others(master));
             traffic.consumer().start();
             replicas.startKilledMembers();
-            String result = hosts.node(1).run(next("brokers history"));
+            String result = follow(hosts.node(1), "brokers history");
             report.check("the history has the failover", () -> requireText(result, "avoided"));
             replicas.awaitReplicated(successor);
             report.require("no message was skipped", traffic.drain(successor).skipped() == 0);
@@ -169,8 +176,9 @@ public final class GetStarted implements Scenario {
 
         void backOut() throws Exception {
             String undo = next("--undo");
-            roll(home -> run(home, undo), "");
-            hosts.node(1).run(next("brokers forget"));
+            ShownOutput removed = guide.nextOutput();
+            roll(home -> compare("--undo", removed, run(home, undo)), "");
+            follow(hosts.node(1), "brokers forget");
             report.require(
                     "no broker is left to raise an alert",
                     hosts.node(1).tryRun("tidemark brokers check").code() == 5);
@@ -183,6 +191,22 @@ public final class GetStarted implements Scenario {
                     "a second pilot observes", () -> requireText(hosts.node(1).run(gate), ": OBSERVING"));
         }
 
+        /** Runs the next block, compares its output with the guide's, and returns the output. */
+        private String follow(Host host, String expected) throws InterruptedException {
+            String output = host.run(next(expected));
+            compare(expected, guide.nextOutput(), output);
+            return output;
+        }
+
+        /** Also logs the whole output, from which the guide's blocks are copied. */
+        private void compare(String command, ShownOutput shown, String output) throws InterruptedException {
+            String printed = output.replace(brokerName, "broker-a");
+            report.note(command + " printed:\n" + printed);
+            if (!shown.text().isEmpty()) {
+                report.check("the guide shows what " + command + " prints", () -> shown.requireIn(printed));
+            }
+        }
+
         private String run(LinkedRocketMq home, String commands) {
             return home.run(hosts.written(""), commands);
         }
@@ -193,17 +217,19 @@ public final class GetStarted implements Scenario {
             return run(home, commands);
         }
 
-        /** Runs a step on the slave and then on the master. A restart and the check follow each. */
-        private void roll(Step step, String check) throws Exception {
+        /** Runs a step on the slave and then on the master. A restart and the check follow each. Returns the checks' outputs. */
+        private List<String> roll(Step step, String check) throws Exception {
+            List<String> outputs = new ArrayList<>();
             Broker master = replicas.awaitMaster();
             homes.sort(Comparator.comparing(home -> home.broker().equals(master)));
             for (LinkedRocketMq home : homes) {
                 step.run(home);
                 home.broker().stop();
                 replicas.startKilledMembers();
-                hosts.node(1).run(check);
+                outputs.add(hosts.node(1).run(check));
                 replicas.awaitReplicated(replicas.awaitMaster());
             }
+            return outputs;
         }
 
         private String next(String expected) {

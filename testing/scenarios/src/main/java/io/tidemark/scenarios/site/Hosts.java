@@ -71,10 +71,10 @@ record Hosts(Host desk, List<Host> nodes, int port) {
         return desk.home().resolve("site").resolve(name);
     }
 
-    /** Copies a node's directory to its host, and runs commands there that are written for n1. */
-    void install(int number, String commands) {
+    /** Copies a node's directory to its host, runs commands there that are written for n1, and returns their output. */
+    String install(int number, String commands) {
         node(number).receive(written("n" + number));
-        node(number).run(commands.replace("n1/", "n" + number + "/"));
+        return node(number).run(commands.replace("n1/", "n" + number + "/"));
     }
 
     void installAll(String commands) {

@@ -51,10 +51,12 @@ final class LinkedRocketMq {
         return broker;
     }
 
-    /** Runs commands of the manual as root, and returns their output. */
+    /** Runs commands of the manual as root, and returns their output with the manual's directory. */
     String run(Path directory, String commands) {
         String local = commands.replace("sudo ", "").replace("/opt/rocketmq", link.toString());
-        return EndedProgram.in(directory, List.of("bash", "-ec", local)).requireSuccess();
+        return EndedProgram.in(directory, List.of("bash", "-ec", local))
+                .requireSuccess()
+                .replace(link.toString(), "/opt/rocketmq");
     }
 
     /** Unpacks a release, runs the manual's commands for a stopped broker, and deletes the old release. */

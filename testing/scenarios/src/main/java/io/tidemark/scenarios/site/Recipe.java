@@ -1,22 +1,24 @@
 package io.tidemark.scenarios.site;
 
 import io.tidemark.failover.report.Machine;
+import io.tidemark.scenarios.run.ShownOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A page under {@code docs}, whose code blocks are taken in order. Owned by one thread. */
+/** A page under {@code docs}, whose code blocks are taken in order. A {@code text} block shows output. Owned by one thread. */
 final class Recipe {
 
     private static final Pattern BLOCK = Pattern.compile("```\\w*\n(.*?)```", Pattern.DOTALL);
 
     private final String name;
     private final String text;
-    private final Queue<String> blocks = new ArrayDeque<>();
+    private final Queue<MatchResult> blocks = new ArrayDeque<>();
 
     Recipe(String name) throws IOException {
         this(name, Files.readString(Machine.tree().resolve("docs").resolve(name)));
@@ -28,21 +30,27 @@ final class Recipe {
         BLOCK.matcher(text)
                 .results()
                 .filter(block -> !block.group().startsWith("```mermaid"))
-                .forEach(block -> blocks.add(block.group(1)));
+                .forEach(blocks::add);
     }
 
     /** Takes the next block, which must contain {@code expected}, so that no block runs on the wrong host. */
     String next(String expected) {
-        String block = blocks.poll();
+        String block = blocks.isEmpty() ? null : blocks.remove().group(1);
         if (block == null || !block.contains(expected)) {
             throw new IllegalStateException(name + ": expected a block with '" + expected + "', found " + block);
         }
         return block;
     }
 
+    /** Takes the next block if it shows output. Otherwise returns an empty output, which matches any. */
+    ShownOutput nextOutput() {
+        boolean shown = !blocks.isEmpty() && blocks.element().group().startsWith("```text");
+        return new ShownOutput(shown ? blocks.remove().group(1) : "");
+    }
+
     /** Returns the blocks that have not been taken. */
     List<String> remaining() {
-        return List.copyOf(blocks);
+        return blocks.stream().map(block -> block.group(1)).toList();
     }
 
     /** Returns the first group of an expression's first match. A dot also matches a line break. */
