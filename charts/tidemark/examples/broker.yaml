@@ -1,5 +1,6 @@
-# A stock RocketMQ broker whose init container adds the plug-in. Copy the init container, the volumes, their mounts and
-# JAVA_OPT_EXT into your brokers' pods. The addresses are those of a release "tidemark" in the namespace "default".
+# A stock RocketMQ broker whose init container adds the plug-in. Copy the init container, the volumes, their mounts,
+# JAVA_OPT_EXT, the preStop hook and the grace period into your brokers' pods.
+# The addresses are those of a release "tidemark" in the namespace "default".
 # Without TLS and accounts, leave out the Secret and the last three properties. See docs/operating/kubernetes.md.
 # The broker only observes until you change tidemark.mode to full. That property overrides tidemarkMode in a broker.conf,
 # so leave it out for a broker that already has its mode there.
@@ -8,6 +9,7 @@ kind: Pod
 metadata:
   name: broker-a
 spec:
+  terminationGracePeriodSeconds: 120
   # For Pod Security "restricted". 3000 is the user rocketmq of the broker's image.
   securityContext:
     runAsNonRoot: true
@@ -35,6 +37,11 @@ spec:
         capabilities:
           drop: [ALL]
       args: [sh, mqbroker]
+      # The image's scripts do not pass SIGTERM on, so without this hook the broker is killed after the grace period.
+      lifecycle:
+        preStop:
+          exec:
+            command: [sh, mqshutdown, broker]
       env:
         - name: NAMESRV_ADDR
           value: namesrv:9876

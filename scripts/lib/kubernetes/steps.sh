@@ -121,18 +121,38 @@ mqadmin() { # ARGUMENT...
     kubectl exec broker-a --container broker -- sh mqadmin "$@"
 }
 
+# Creates the example's pod without the plug-in and the hook.
+create_stock_pod() { # JQ-FILTER
+    kubectl create --filename $example --dry-run=client --output json |
+        jq "del(.spec | .initContainers, .volumes, .terminationGracePeriodSeconds) | del(.spec.containers[0] | .env, .volumeMounts, .lifecycle) | $1" |
+        kubectl create --filename -
+}
+
+# The JVM exits with 143 once its shutdown hooks have run. A kill gives 137.
+stops_the_broker_cleanly() { # COMMAND...
+    local watcher
+    await prints 'boot success' kubectl logs broker-a
+    kubectl get pod broker-a --watch --output 'jsonpath=exit={.status.containerStatuses[0].state.terminated.exitCode}{"\n"}' >exits &
+    watcher=$!
+    await test -s exits
+    "$@"
+    await prints '^exit=[0-9]' cat exits
+    kill $watcher
+    prints '^exit=143$' grep --max-count 1 '=[0-9]' exits
+    rm exits
+}
+
 runs_the_example_broker() {
-    kubectl create --filename $example --dry-run=client --output json | jq '
-        .metadata = {name: "namesrv", labels: {app: "namesrv"}}
-        | del(.spec | .initContainers, .volumes, .containers[0].env, .containers[0].volumeMounts)
-        | .spec.containers[0].args = ["sh", "mqnamesrv"]' | kubectl create --filename -
+    create_stock_pod '.metadata = {name: "namesrv", labels: {app: "namesrv"}} | .spec.containers[0].args = ["sh", "mqnamesrv"]'
     kubectl create service clusterip namesrv --clusterip None
     await prints 'boot success' kubectl logs namesrv
+    create_stock_pod .
+    stops_the_broker_cleanly follow 'Connect brokers and applications' 3
 
     follow 'Connect brokers and applications'
 
     await prints '^broker-a +OBSERVING' tidemark brokers list
-    follow 'Connect brokers and applications' 2
+    stops_the_broker_cleanly follow 'Connect brokers and applications' 2
 
     await prints 'boot success' kubectl logs broker-a
     await prints success mqadmin updateTopic -c DefaultCluster -t orders -r 1 -w 1
