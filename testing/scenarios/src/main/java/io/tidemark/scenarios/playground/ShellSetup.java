@@ -21,6 +21,22 @@ public final class ShellSetup {
     /** Writes the files, and returns the command that prepares a shell. */
     public static String write(Stage stage, Distribution release) throws IOException {
         Path directory = stage.directory().toAbsolutePath();
+        Path bin = directory.resolve("bin");
+        String nameServer = stage.nameServer().address();
+        writeMqadmin(stage, release);
+        Files.createSymbolicLink(bin.resolve("tidemark"), Machine.tree().resolve("scripts/tidemark"));
+        Files.writeString(
+                directory.resolve("env"), """
+                export TIDEMARK_SERVERS=%s
+                export NAMESRV_ADDR=%s
+                export PATH=%s:"$PATH"
+                """.formatted(stage.tidemark().servers(), nameServer, quote(bin)));
+        return "cd " + quote(directory) + " && . ./env";
+    }
+
+    /** Writes only {@code bin/mqadmin}, which asks the stage's name server. */
+    public static void writeMqadmin(Stage stage, Distribution release) throws IOException {
+        Path directory = stage.directory().toAbsolutePath();
         Path bin = Files.createDirectories(directory.resolve("bin"));
         Installation tools = new Installation(directory.resolve("tools"), release, JavaRuntime.current());
         String nameServer = stage.nameServer().address();
@@ -34,14 +50,6 @@ public final class ShellSetup {
                         quote(tools.home()),
                         quote(JavaRuntime.current().home().resolve("bin/java")),
                         String.join(" ", JavaRuntime.current().accessOptions())));
-        Files.createSymbolicLink(bin.resolve("tidemark"), Machine.tree().resolve("scripts/tidemark"));
-        Files.writeString(
-                directory.resolve("env"), """
-                export TIDEMARK_SERVERS=%s
-                export NAMESRV_ADDR=%s
-                export PATH=%s:"$PATH"
-                """.formatted(stage.tidemark().servers(), nameServer, quote(bin)));
-        return "cd " + quote(directory) + " && . ./env";
     }
 
     private static void writeScript(Path file, String commands) throws IOException {
