@@ -32,6 +32,7 @@ import io.tidemark.scenarios.site.GetStarted;
 import io.tidemark.scenarios.site.SiteAddresses;
 import io.tidemark.scenarios.site.SiteHabits;
 import io.tidemark.scenarios.site.SiteUnderSystemd;
+import io.tidemark.scenarios.site.Troubleshooting;
 import io.tidemark.scenarios.survivor.SurvivorScenarios;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.verdict.VerdictScenarios;
@@ -66,6 +67,7 @@ public final class ScenarioCatalog {
         all.add(new SiteAddresses());
         all.add(new SiteHabits());
         all.add(new SiteUnderSystemd());
+        all.add(new Troubleshooting());
         all.add(new PlaygroundTour());
         all.addAll(ReplicatedScenarios.all());
         all.add(controllerFailover(Distribution.V5_5_1));

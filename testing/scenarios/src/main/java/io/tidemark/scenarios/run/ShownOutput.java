@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.run;
 
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -15,12 +16,24 @@ public record ShownOutput(String text) {
 
     /** Throws an exception unless the real output has each shown line, in the same order. */
     public void requireIn(String output) {
+        firstMissingLine(output).ifPresent(line -> {
+            throw new IllegalStateException("the page shows '" + line + "', but the command printed:\n" + output);
+        });
+    }
+
+    /** Returns whether the real output has each shown line, in the same order. */
+    public boolean isIn(String output) {
+        return firstMissingLine(output).isEmpty();
+    }
+
+    private Optional<String> firstMissingLine(String output) {
         Iterator<String> printed = output.lines().map(String::strip).iterator();
         for (String line : text.lines().map(String::strip).toList()) {
             if (!line.isEmpty() && !line.equals(OMISSION) && !skipPast(pattern(line), printed)) {
-                throw new IllegalStateException("the page shows '" + line + "', but the command printed:\n" + output);
+                return Optional.of(line);
             }
         }
+        return Optional.empty();
     }
 
     private static boolean skipPast(Pattern line, Iterator<String> printed) {

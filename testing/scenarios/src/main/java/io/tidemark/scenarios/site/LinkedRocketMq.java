@@ -41,10 +41,14 @@ final class LinkedRocketMq {
         Installation installation = new Installation(
                 link, new JavaRuntime(root, JavaRuntime.current().major()));
         broker = stage.own(new Broker(installation, brokerName, stage.nameServer(), stage.remoting()));
-        broker.useStore(root.resolve("home/store"));
+        broker.useStore(store());
         broker.set("haSendHeartbeatInterval", 1_000);
         List.of("-Duser.home=", "-Djava.io.tmpdir=")
                 .forEach(option -> broker.addJvmOption(option + root.resolve("home")));
+    }
+
+    Path store() {
+        return root.resolve("home/store");
     }
 
     Broker broker() {
