@@ -39,6 +39,22 @@ class PageProxyTest extends PageInBrowser {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"/", "/#view=groups", "/#view=cluster", "/#view=manual"})
+    void troubleshootingIsOneClickAwayBelowAPrefix(String view) throws Exception {
+        try (PrefixProxy proxy = new PrefixProxy(page)) {
+            browser.show(proxy.address(view));
+            browser.awaitText("#seen-by", "n1");
+            assertThat(browser.evaluate("""
+                            const link = document.getElementById("troubleshooting");
+                            return link.checkVisibility() && link.getBoundingClientRect().bottom < innerHeight;
+                            """).asBoolean()).isTrue();
+
+            click("#troubleshooting");
+            browser.awaitText("#manual", "Messages were repeated");
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "502, <h1>Bad Gateway</h1>, HTTP 502",
         "504, <h1>Gateway Time-out</h1>, HTTP 504",
