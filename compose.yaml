@@ -91,7 +91,9 @@ services:
       target: broker
     # RocketMQ's default brokerName is the host name.
     hostname: broker-a
-    command: [sh, mqbroker]
+    # RocketMQ's scripts do not pass SIGTERM on, so without the trap each stop would kill the broker.
+    command: [sh, -c, "trap 'sh mqshutdown broker; wait' TERM; sh mqbroker & wait $$!"]
+    stop_grace_period: 2m
     environment:
       NAMESRV_ADDR: namesrv:9876
       JAVA_OPT_EXT: -Xms1g -Xmx1g -Xmn256m -Dtidemark.servers=n1:10911,n2:10911,n3:10911
