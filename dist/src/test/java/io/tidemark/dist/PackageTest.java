@@ -15,6 +15,7 @@ import io.tidemark.failover.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,8 +117,30 @@ class PackageTest {
             assertThat(node.stop()).isZero();
             assertThat(node.output()).doesNotContain("WARNING:", "CompileCommand");
             assertThat(unpacked.resolve("bin/lib/server.compiler")).isNotEmptyFile();
+            requireUnreadableDataIsNotCalledLost(node, home);
         }
         assertThat(tidemark(java, "dump-log", home.toString())).contains("CommitOffsets");
+    }
+
+    /** A copy that root has made of a node's data can leave such directories. */
+    private static void requireUnreadableDataIsNotCalledLost(ClusterNode node, Path data) throws IOException {
+        for (String name : List.of("raft", "raft/meta", "raft/log", "raft/snapshot")) {
+            Path closed = data.resolve(name);
+            Set<PosixFilePermission> before = Files.getPosixFilePermissions(closed);
+            Files.setPosixFilePermissions(closed, Set.of());
+            try {
+                node.start();
+                assertThat(node.awaitExit()).as(node.output()).isEqualTo(7);
+                assertThat(node.output())
+                        .contains("cannot read " + closed + ": ")
+                        .doesNotContain("wiped", "member replace");
+                assertThat(EndedProgram.of(unprivileged(program("tidemark"), "dump-log", data.toString()))
+                                .said())
+                        .contains("cannot read " + closed + ": ");
+            } finally {
+                Files.setPosixFilePermissions(closed, before);
+            }
+        }
     }
 
     @Test

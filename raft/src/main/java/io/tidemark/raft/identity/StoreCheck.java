@@ -24,6 +24,7 @@ public final class StoreCheck {
         requireWritable("storePathRootDir", settings.rootDir());
         requireWritable("logPath", settings.logPath());
         DataDirectory directory = new DataDirectory(settings.rootDir(), settings.logPath());
+        directory.requireAccess();
         directory.requireOwnLog();
         Path inside = DataDirectory.at(settings.rootDir()).log();
         if (Files.exists(inside) && !Files.exists(directory.log())) {

@@ -3,8 +3,10 @@ package io.tidemark.raft.storage;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.DirectoryInUseException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The layout of a node's files.
@@ -161,6 +163,15 @@ public record DataDirectory(Path root, Path logPath) {
             }
         } catch (IOException e) {
             throw new DirectoryFailedException("create or read", link, e);
+        }
+    }
+
+    /** Fails if this user cannot enter a directory of the Raft storage. Its files would otherwise look as if they were lost. */
+    public void requireAccess() throws DirectoryFailedException {
+        for (Path directory : List.of(root, raft(), meta(), snapshots(), logPath, log())) {
+            if (Files.isDirectory(directory) && !Files.isExecutable(directory)) {
+                throw new DirectoryFailedException("read", directory, new AccessDeniedException(directory.toString()));
+            }
         }
     }
 

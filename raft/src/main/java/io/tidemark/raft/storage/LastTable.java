@@ -39,6 +39,7 @@ public record LastTable(OffsetTable table, long index, long term, List<Endpoint>
      */
     public static LastTable read(DataDirectory directory, int initialFormatLevel)
             throws DamagedStorageException, DirectoryFailedException {
+        directory.requireAccess();
         SavedTable saved = StorageInspection.readSnapshot(directory, new SnapshotTables())
                 .orElseGet(
                         () -> new SavedTable(SnapshotMeta.getDefaultInstance(), OffsetTable.empty(initialFormatLevel)));

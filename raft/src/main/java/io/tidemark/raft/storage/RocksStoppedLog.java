@@ -23,6 +23,11 @@ public final class RocksStoppedLog implements StoppedLog {
     public void read(String directory, String logPath, long from, long to, Visitor visitor) throws IOException {
         Path root = Path.of(directory);
         DataDirectory data = logPath.isEmpty() ? DataDirectory.at(root) : new DataDirectory(root, Path.of(logPath));
+        try {
+            data.requireAccess();
+        } catch (DirectoryFailedException e) {
+            throw new IOException(e.getMessage(), e);
+        }
         if (!RocksLog.exists(data.log())) {
             throw new IOException("there is no Raft log in " + data.log()
                     + ". Specify a node's storePathRootDir, and its logPath if that is set.");

@@ -64,6 +64,7 @@ public final class StorageInspection {
      */
     public static Finding inspect(DataDirectory directory, SnapshotTables tables, InspectedLog inspected)
             throws DamagedStorageException, DirectoryFailedException {
+        directory.requireAccess();
         PublishedSnapshot.adopt(directory, DiskSpace::usableBytes);
         List<Path> missing = new ArrayList<>();
         // Load the snapshot to verify it. JRaft would report only that it could not start.
