@@ -157,7 +157,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     + " did not respond in time. A node on an overloaded"
                     + " host may still be running. Try again, or raise --answer-timeout.";
         } else if (cluster.nodes().stream().anyMatch(node -> node.status().isPresent())) {
-            return "there is no leader: nothing can be committed until a majority of the voters is running, and its nodes reach each other on the Raft port. " + EFFECT;
+            return "there is no leader: nothing can be committed until a majority of the voters is running, and its nodes reach each other on the Raft port. "
+                    + EFFECT;
         }
         return "no node reported its status, for the reasons above."
                 + (servers.areNamed(terminal)
