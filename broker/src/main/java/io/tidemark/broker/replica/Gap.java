@@ -34,7 +34,7 @@ public enum Gap {
             "Use the default queue files, or check the verdict after each crash."),
     REUSED_OFFSETS(
             "A DLedger leader has given new messages offsets that were in use, so this replica cannot deliver them. That leader was damaged, or a topic or group was deleted only there.",
-            "Let the consumers catch up. Then repair the damaged replica, or delete the topic on each replica with RocketMQ's admin API and create it again. mqadmin deletes it only on the leader."),
+            "Let the consumers catch up. Then repair the damaged replica, or delete the topic on each replica with the admin API, and create it again."),
     LOCAL_PROXY(
             "A proxy in local mode bypasses the plug-in, so its consumers can repeat or skip messages just after a takeover.",
             "Run the proxy in cluster mode."),
