@@ -170,6 +170,8 @@ public final class Troubleshooting implements Scenario {
         }
 
         void bugReport() throws Exception {
+            // The test's shell stops at the first failed command, and the check fails while the verdict settles.
+            hosts.node(1).run("tidemark brokers check broker-a --wait 2m");
             page.run("bug report", "cluster status", this::onNode);
             page.run("bug report", "journalctl", this::onNode);
             page.run("bug report", "brokerStatus", this::onBroker);
