@@ -124,7 +124,8 @@ mqadmin() { # ARGUMENT...
 # Creates the example's pod without the plug-in and the hook.
 create_stock_pod() { # JQ-FILTER
     kubectl create --filename $example --dry-run=client --output json |
-        jq "del(.spec | .initContainers, .volumes, .terminationGracePeriodSeconds) | del(.spec.containers[0] | .env, .volumeMounts, .lifecycle) | $1" |
+        jq "del(.spec | .initContainers, .volumes, .terminationGracePeriodSeconds) |
+            del(.spec.containers[0] | .env, .volumeMounts, .lifecycle) | $1" |
         kubectl create --filename -
 }
 
