@@ -13,6 +13,7 @@ import io.tidemark.core.report.ResetAdvice;
 import io.tidemark.core.report.Words;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,9 @@ public final class ResetPickup {
 
     private static final int NAMED_MAX = 5;
 
+    /** The code of a reset whose state no broker has reported. */
+    private static final String UNREPORTED = "unreported";
+
     private final TidemarkClient client;
     private final Terminal terminal;
     private final Servers servers;
@@ -60,6 +64,14 @@ public final class ResetPickup {
 
         Optional<ResetAdvice.Queue> known() {
             return needsReport() ? Optional.empty() : queue(position);
+        }
+
+        /** Returns the state's code as the node gave it, also if this release does not know that code. */
+        String code() {
+            return position.reset()
+                    .filter(any -> !needsReport())
+                    .or(() -> known().map(queue -> queue.state().token()))
+                    .orElse(UNREPORTED);
         }
 
         /** Whether a later read may have a better result. */
@@ -89,8 +101,12 @@ public final class ResetPickup {
                 .collect(Collectors.toSet());
     }
 
-    /** Prints the outcome. A check that fails is reported, and does not fail the command, whose change is made. */
-    public static void await(
+    /**
+     * Prints the outcome. A check that fails is reported, and does not fail the command, whose change is made.
+     *
+     * @return the code of the reset's state for each position that the plan sets on a broker with the plug-in
+     */
+    public static Map<PositionKey, String> await(
             TidemarkClient client, Terminal terminal, Servers servers, AffectedBrokers brokers, ChangePlan plan) {
         List<PositionKey> keys = plan.moves().stream()
                 .filter(move -> move.to() != null)
@@ -100,15 +116,21 @@ public final class ResetPickup {
         if (!detached.isEmpty()) {
             terminal.say("A reset is waiting for " + Words.some(detached) + " to attach again.");
         }
+        Map<PositionKey, String> codes = new HashMap<>();
+        keys.stream()
+                .filter(brokers::hasPlugin)
+                .forEach(key -> codes.put(key, brokers.isAttached(key) ? UNREPORTED : ResetState.WAITING.token()));
         try {
             new ResetPickup(client, terminal, servers, plan)
-                    .await(keys.stream().filter(brokers::isAttached).toList(), detached.isEmpty());
+                    .await(keys.stream().filter(brokers::isAttached).toList(), detached.isEmpty())
+                    .forEach(outcome -> codes.put(outcome.position().key(), outcome.code()));
         } catch (TidemarkException e) {
             terminal.say("Could not check that consumers have followed the change: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             terminal.say("Interrupted while waiting for consumers to follow the change.");
         }
+        return codes;
     }
 
     /** Returns a position's reset, or empty if none is known. */
@@ -129,7 +151,8 @@ public final class ResetPickup {
     }
 
     /** @param isWhole whether no other part of the change is known to wait */
-    private void await(List<PositionKey> keys, boolean isWhole) throws TidemarkException, InterruptedException {
+    private List<Outcome> await(List<PositionKey> keys, boolean isWhole)
+            throws TidemarkException, InterruptedException {
         TreeMap<String, Set<PositionKey>> groups = keys.stream()
                 .collect(Collectors.groupingBy(key -> RowKey.group(key.row()), TreeMap::new, Collectors.toSet()));
         boolean hasSeveral = groups.size() > 1;
@@ -152,6 +175,7 @@ public final class ResetPickup {
             Thread.sleep(PAUSE.toMillis());
         }
         outcomes.forEach((group, its) -> report(group, hasSeveral ? group + ": " : "", its, isWhole));
+        return outcomes.values().stream().flatMap(List::stream).toList();
     }
 
     private Duration sinceChange() {
