@@ -2,6 +2,9 @@ package io.tidemark.client;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -83,8 +86,28 @@ final class TakeOvers {
      */
     CompletableFuture<Optional<TidemarkException>> takeOver(
             List<Read> followed, HeldException held, long deadlineNanos) {
-        List<Position> positions = followed.stream().map(Read::position).toList();
-        long revision = followed.stream().mapToLong(Read::revision).max().orElseThrow();
+        // A request names one revision. A later read's would hide a reset that has followed an earlier read.
+        Map<Long, List<Position>> byRevision =
+                followed.stream().collect(groupingBy(Read::revision, mapping(Read::position, toList())));
+        CompletableFuture<Boolean> allEnded = completedFuture(true);
+        for (Map.Entry<Long, List<Position>> read : byRevision.entrySet()) {
+            allEnded = allEnded.thenCompose(
+                    ended -> ended ? endHolds(read.getValue(), read.getKey(), deadlineNanos) : completedFuture(false));
+        }
+        return allEnded.handle((ended, failure) -> {
+            if (failure == null) {
+                return ended ? Optional.empty() : Optional.of(held);
+            }
+            // Whatever became of the take-over, the commit itself was not applied.
+            return Optional.of(new UnavailableException(
+                    "cannot end the hold of the reset that was read, so nothing was committed: "
+                            + cause(failure).getMessage(),
+                    cause(failure)));
+        });
+    }
+
+    /** Returns a future of false if any of the positions was reset after they were read at a revision. */
+    private CompletableFuture<Boolean> endHolds(List<Position> positions, long revision, long deadlineNanos) {
         return ask(() -> Request.takeOver(positions, revision), response -> response.revision() >= 0, deadlineNanos)
                 .exceptionallyCompose(failure -> {
                     Throwable why = cause(failure);
@@ -94,16 +117,6 @@ final class TakeOvers {
                     return why instanceof HeldException || why instanceof RefusedException
                             ? takeOverByQuery(positions, deadlineNanos)
                             : failedFuture(why);
-                })
-                .handle((ended, failure) -> {
-                    if (failure == null) {
-                        return ended ? Optional.empty() : Optional.of(held);
-                    }
-                    // Whatever became of the take-over, the commit itself was not applied.
-                    return Optional.of(new UnavailableException(
-                            "cannot end the hold of the reset that was read, so nothing was committed: "
-                                    + cause(failure).getMessage(),
-                            cause(failure)));
                 });
     }
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ResetTakeOverTest {
 
     private static final PositionKey KEY = PositionKey.of("", "orders", "billing", 0);
+    private static final PositionKey OTHER = PositionKey.of("", "orders", "billing", 1);
 
     @AutoClose
     final ServedStore served = ServedStore.withDefaults();
@@ -60,6 +61,27 @@ class ResetTakeOverTest {
         ClaimedGroup claim = client.claim("billing", "", "worker");
         claim.commit(new Position(KEY, 110));
         assertThat(client.fetch(KEY).offset()).contains(110L);
+    }
+
+    @Test
+    void commitEndsTheHoldsOfResetsThatWereReadOneAfterAnother() throws Exception {
+        client.reset(List.of(new Position(OTHER, 50)));
+        client.fetch(OTHER, ReadOptions.linearizable().takingOver());
+
+        client.commitAll(List.of(new Position(KEY, 110), new Position(OTHER, 60)));
+
+        assertThat(served.store.held()).isZero();
+    }
+
+    @Test
+    void laterReadOfAnotherPositionIsNoReadOfARepeatedReset() throws Exception {
+        client.commit(new Position(OTHER, 50));
+        client.reset(List.of(new Position(KEY, 100)));
+        client.fetch(OTHER, ReadOptions.linearizable().takingOver());
+
+        assertThatThrownBy(() -> client.commitAll(List.of(new Position(KEY, 110), new Position(OTHER, 60))))
+                .isInstanceOf(HeldException.class);
+        assertThat(served.store.held()).isOne();
     }
 
     @ParameterizedTest
