@@ -60,9 +60,8 @@ final class NewerOffset {
             return true;
         }
         if (copy > stored.offset()) {
-            // A baseline above Tidemark's offset is from before a rewind, and such a copy would skip the replay. A
-            // lower
-            // one only lacks the last acknowledgement.
+            // A baseline above Tidemark's offset is from before a rewind, and such a copy would skip the replay.
+            // A lower one only lacks the last acknowledgement.
             return baseline < stored.offset() && !wasSetByOperator();
         }
         // A broker also returns 0 for an offset that it has lost, or that a promoted slave never had.

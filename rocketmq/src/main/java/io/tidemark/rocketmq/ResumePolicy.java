@@ -126,9 +126,8 @@ final class ResumePolicy {
         }
         firstEnds.putIfAbsent(mq, end);
         try {
-            // The queue's next owner, or this consumer after a restart, must not start at a later end. The baseline
-            // keeps
-            // this end from counting as progress beyond an offset that Tidemark may have.
+            // The queue's next owner, or this consumer after a restart, must not start at a later end.
+            // The baseline keeps this end from counting as progress beyond an offset that Tidemark may have.
             broker.commitBaseline(mq, end);
             broker.commit(mq, end);
         } catch (InterruptedException e) {
