@@ -26,6 +26,7 @@ machine_state() {
     # A kubelet makes its groups at the top of each hierarchy, or below its own.
     for group in $(findmnt -rno TARGET -t cgroup,cgroup2) $(own_cgroups); do
         find "$group" -maxdepth 1 -type d -print -o \
-            -regex '.*\.\(shares\|cfs_quota_us\|limit_in_bytes\|max\|cpus\|subtree_control\)' -printf '%p ' -exec cat {} ';' -printf '\n' | sort
+            -regex '.*\.\(shares\|cfs_quota_us\|limit_in_bytes\|max\|cpus\|subtree_control\)' \
+            -printf '%p ' -exec cat {} ';' -printf '\n' | sort
     done
 }

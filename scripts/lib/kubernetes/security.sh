@@ -39,7 +39,8 @@ keeps_the_secrets_in_a_rollback() {
 # Verifies the certificate against the CA that was saved at the installation.
 serves_the_stored_certificate() { # POD
     kubectl get secret tidemark-generated-tls-client --output 'jsonpath={.data.tls\.crt}' | base64 --decode | openssl x509 >stored.crt &&
-        openssl s_client -CAfile ca.crt -verify_return_error -connect "$(address_of "$1"):10911" </dev/null | openssl x509 | cmp stored.crt -
+        openssl s_client -CAfile ca.crt -verify_return_error -connect "$(address_of "$1"):10911" </dev/null |
+        openssl x509 | cmp stored.crt -
 }
 
 renews_the_certificates() {
@@ -111,7 +112,8 @@ closes_an_open_release() {
     await_healthy
     await_broker
     has_the_offset_of_the_open_release
-    fails_with 'account|access key|signed' kubectl exec tidemark-0 -- env -u TIDEMARK_ACCESS_KEY -u TIDEMARK_SECRET_KEY_FILE tidemark groups list
+    fails_with 'account|access key|signed' \
+        kubectl exec tidemark-0 -- env -u TIDEMARK_ACCESS_KEY -u TIDEMARK_SECRET_KEY_FILE tidemark groups list
     fails_with 'TLS' kubectl exec tidemark-0 -- env -u TIDEMARK_TLS_CA tidemark groups list
 }
 
