@@ -140,6 +140,7 @@ final class FailBacks {
     }
 
     private static Received lateCopy(Trial trial, ElectedPair pair) throws Exception {
+        pair.toleratePause();
         pair.begin(EARLY);
         pair.awaitOffsetCopy();
         Broker second = pair.electDuringNextCopy();

@@ -134,13 +134,16 @@ final class Uncopied {
     }
 
     private Received offsetsWithoutTopic(ElectedPair pair) throws Exception {
+        pair.toleratePause();
         Broker old = begin(pair);
         create(old, Setting.GROUP);
         pair.startSlave();
         pair.awaitOffsetCopy();
         create(old, Setting.TOPIC);
         send(old);
-        abandon(old, topic, group, Replication.Controller.SYNC_INTERVAL.multipliedBy(2));
+        Duration pastElection =
+                Replication.Controller.SYNC_INTERVAL.multipliedBy(2).plus(ElectedPair.TOPICS_TIMEOUT_MAX);
+        abandon(old, topic, group, pastElection);
         Broker next = pair.electDuringNextCopy();
         trial.checkNotice(next, "uncopied");
         next.process().await(next + " drops the checkpoint", () -> hasPassedCheckpoint(next));

@@ -20,6 +20,9 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
  */
 public final class ElectedPair {
 
+    /** The longest time that a slave waits for its master's topics: 3 s on RocketMQ 5.3.3, and 30 s on 5.5.1. */
+    public static final Duration TOPICS_TIMEOUT_MAX = Duration.ofSeconds(30);
+
     private final Trial trial;
     private final Stage stage;
     private final String controllerAddress;
@@ -69,6 +72,15 @@ public final class ElectedPair {
     /** Returns the link that carries the first broker's log to the second, until the first restarts. */
     public Link replication() {
         return replication;
+    }
+
+    /** Keeps the controller from holding the election of {@link #electDuringNextCopy} itself. Call it before the brokers start. */
+    public void toleratePause() {
+        for (Broker member : List.of(first, second)) {
+            member.set(
+                    "controllerHeartBeatTimeoutMills",
+                    TOPICS_TIMEOUT_MAX.multipliedBy(2).toMillis());
+        }
     }
 
     /** Starts both, sends messages, and consumes some of them. */
@@ -144,12 +156,12 @@ public final class ElectedPair {
 
     /**
      * Pauses the master, so that the copy after {@link #awaitOffsetCopy} brings no topics, and its offsets arrive after an election. A slave
-     * asks for the topics and then for the offsets, and waits 3 s for each. Returns the new master, once the old one has rejoined.
+     * asks for the topics and then for the offsets, for which it waits 3 s. Needs {@link #toleratePause}. Returns the new master, once the
+     * old one has rejoined.
      */
     public Broker electDuringNextCopy() throws Exception {
         Broker old = master;
         Broker next = slave();
-        // After 10 s of a pause, the controller would hold the election itself.
         Instant pause = copied.plus(Replication.Controller.SYNC_INTERVAL).minusSeconds(2);
         Thread.sleep(Math.max(0, Duration.between(Instant.now(), pause).toMillis()));
         Signals.send("STOP", old.process().process());
