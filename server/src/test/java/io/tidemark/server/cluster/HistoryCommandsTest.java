@@ -124,10 +124,12 @@ class HistoryCommandsTest {
         return undo.group(1);
     }
 
+    /** Leaves out the column exportCheck, which depends on the cluster's id, and so changes in a restore. */
     private List<String> table() {
         return run("offsets export - --format csv")
                 .lines()
                 .filter(line -> line.startsWith(","))
+                .map(line -> line.substring(0, line.lastIndexOf(',')))
                 .sorted()
                 .toList();
     }
