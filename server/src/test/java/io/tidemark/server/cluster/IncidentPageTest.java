@@ -80,7 +80,8 @@ class IncidentPageTest {
                     RequestCode.CREATE_BOOKMARK,
                     new BookmarkRequestHeader("release", "billing", "").toFields(),
                     new byte[0]);
-            ExtFields author = new AuthorHeader(REASON, 1, false, 0).addTo(ExtFields.EMPTY);
+            // The test's broker only reports and never writes, so a change must be allowed to wait for it.
+            ExtFields author = new AuthorHeader(REASON, 1, false, 0, true).addTo(ExtFields.EMPTY);
             long reset = call(client, RequestCode.RESET_OFFSETS, author, position("billing", 1_000));
             browser.show(URI.create(page + "#group=billing"));
 
@@ -109,6 +110,7 @@ class IncidentPageTest {
             ExtFields audit = ExtFields.builder()
                     .add("consumerGroup", "audit")
                     .add("allBrokers", "true")
+                    .add(FieldName.QUEUE_IF_ABSENT, "true")
                     .build();
             long deletion = call(client, RequestCode.DELETE_OFFSETS, audit, new byte[0]);
             browser.show(URI.create(page + "#search=aud"));
