@@ -1,5 +1,6 @@
 package io.tidemark.raft.history.store;
 
+import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.history.EventFilter;
 import io.tidemark.raft.history.History;
@@ -8,7 +9,9 @@ import io.tidemark.raft.history.HistoryPage;
 import io.tidemark.raft.history.HistoryRange;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -112,11 +115,39 @@ final class EventReads {
         }
     }
 
-    private static boolean selects(HistoryRange range, StoredEvent event) {
+    private boolean selects(HistoryRange range, StoredEvent event) throws RocksDBException {
         return event.at().timeMillis() >= range.sinceMillis()
                 && event.at().timeMillis() <= range.untilMillis()
                 && range.filter().matches(event.author().kind())
-                && (range.subject().isEmpty() || range.subject().equals(event.subject()));
+                && (range.subject().isEmpty() || range.subject().equals(event.subject()))
+                && !isRepetition(event);
+    }
+
+    /**
+     * Whether a broker has only moved queues again that the first entry of an admin tool's reset had moved. It must if a running consumer
+     * commits its old offset before it learns of the reset. Such an entry stays in the store, because as-of reads need each backward move.
+     */
+    private boolean isRepetition(StoredEvent event) throws RocksDBException {
+        if (event.author().kind() != ChangeKind.RESET || event.subject().isEmpty() || event.positions() == 0) {
+            return false;
+        }
+        long first = view.firstEventOf(event.author().operation());
+        return first != 0
+                && first != event.at().index()
+                && slots(first).containsAll(slots(event.at().index()));
+    }
+
+    private Set<Slot> slots(long index) throws RocksDBException {
+        Set<Slot> slots = new HashSet<>();
+        view.eventRows(
+                index,
+                "",
+                "",
+                (name, value) -> StoredEvent.decodeRow(value, (queueId, before, after) -> {
+                    slots.add(new Slot(name, queueId));
+                    return true;
+                }));
+        return slots;
     }
 
     private void readGroup(HistoryRange range) throws RocksDBException {

@@ -67,6 +67,13 @@ final class HistoryView implements AutoCloseable {
                 : 0;
     }
 
+    /** Returns the index of an operation's first event, or 0. */
+    long firstEventOf(long operation) throws RocksDBException {
+        byte[] prefix = HistoryKeys.operationEvents(operation);
+        eventRecords.seek(prefix);
+        return isAt(eventRecords, prefix) ? HistoryKeys.lastNumber(eventRecords.key()) : 0;
+    }
+
     /** Returns an index after which all entries are later than a time. Entries' times never decrease. */
     long indexLimit(long timeMillis) {
         return samples.stream()

@@ -3,10 +3,17 @@ package io.tidemark.raft.history.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.command.Authored;
+import io.tidemark.core.command.ClaimBroker;
 import io.tidemark.core.command.CreateBookmark;
 import io.tidemark.core.command.DeleteOffsets;
+import io.tidemark.core.command.RaiseFormatLevel;
+import io.tidemark.core.command.WriteBrokerOffsets;
 import io.tidemark.core.offset.Author;
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowSelection;
@@ -14,6 +21,7 @@ import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.history.AsOf;
 import io.tidemark.raft.history.ExportPart;
+import io.tidemark.raft.history.History;
 import io.tidemark.raft.history.HistoryEvent;
 import io.tidemark.raft.history.HistoryPage;
 import io.tidemark.raft.history.HistoryRange;
@@ -23,6 +31,7 @@ import io.tidemark.raft.history.KnownOffset;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 class HistoryReadsTest extends HistoryFixture {
@@ -200,5 +209,34 @@ class HistoryReadsTest extends HistoryFixture {
             assertThat(failure.kind()).isEqualTo(FailureKind.REFUSED);
             assertThat(failure.remark()).contains(remark);
         });
+    }
+
+    @Test
+    void aBrokersResetIsListedOnceAlthoughAnOldCommitMadeItMoveTheQueueAgain() {
+        append(new RaiseFormatLevel(START, FormatLevel.NEWEST));
+        long token = append(new ClaimBroker(START, "", 0, new Claimant(1, "m:1", 1, false)));
+        long first = resetAtBroker(token, 7, 0, 424);
+        long otherQueue = resetAtBroker(token, 7, 1, 300);
+        long repeated = resetAtBroker(token, 7, 0, 422);
+        long otherCommand = resetAtBroker(token, 8, 0, 50);
+        long inTidemark = reset(0, author(ChangeKind.RESET, 9), Map.of(queue(0), 5L));
+        long inTidemarkAgain = reset(0, author(ChangeKind.RESET, 9), Map.of(queue(0), 6L));
+        SimulatedNode node = replay(node());
+
+        for (String group : List.of(GROUP, History.ALL_GROUPS)) {
+            assertThat(revisions(node.events(HistoryRange.of(group))))
+                    .startsWith(inTidemarkAgain, inTidemark, otherCommand, otherQueue, first);
+        }
+        assertThat(revisions(node.operation(first))).containsExactly(first, otherQueue, repeated);
+    }
+
+    private long resetAtBroker(long token, long operation, int queueId, long from) {
+        LongFunction<BrokerRows> at = offset -> new BrokerRows.Builder("")
+                .row("orders@" + GROUP, false)
+                .put(queueId, offset)
+                .build();
+        BrokerWrite write = new BrokerWrite(token, log.size(), log.size(), 0, BrokerWrite.NO_MARK, 0, at.apply(0));
+        return append(new Authored(
+                author(ChangeKind.RESET, operation), new WriteBrokerOffsets(START, write, at.apply(from))));
     }
 }

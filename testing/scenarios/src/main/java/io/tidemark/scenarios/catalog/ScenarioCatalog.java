@@ -7,6 +7,7 @@ import io.tidemark.scenarios.lag.ManualScenario;
 import io.tidemark.scenarios.operations.BatchDeletes;
 import io.tidemark.scenarios.operations.BrokerTls;
 import io.tidemark.scenarios.operations.Operations;
+import io.tidemark.scenarios.operations.RecordedResets;
 import io.tidemark.scenarios.operations.StaticTopic;
 import io.tidemark.scenarios.outages.TidemarkOutage;
 import io.tidemark.scenarios.playground.PlaygroundTour;
@@ -57,6 +58,10 @@ public final class ScenarioCatalog {
         all.addAll(ClientScenarios.all());
         all.add(StaticTopic.scenario());
         all.add(new BatchDeletes());
+        for (Platform platform : List.of(Platform.V4_9, Platform.V5_5_1)) {
+            all.add(new RecordedResets(platform, false));
+            all.add(new RecordedResets(platform, true));
+        }
         all.add(new StoreFaults());
         all.add(new TidemarkOutage());
         all.addAll(LagScenario.all());
