@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An export is imported after its consumers have moved on. */
@@ -117,6 +118,63 @@ class EditedExportTest {
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(result.err()).contains("line 5: ", "Nothing was changed");
         assertThat(node.table()).isEqualTo(aged);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "broker-b, orders, 007, 007, 7",
+        "broker-b, orders, 123456789012345678, 123456789012345678, 123456789012345000",
+        "broker-b, orders, 1e3, 1e3, 1000",
+        "broker-b, orders, true, true, TRUE",
+        "broker-b, orders, 1-2, 1-2, 2-Jan",
+        "broker-b, orders, mar1, mar1, Mar-01",
+        "broker-b, 0042, billing, 0042, 42",
+        "1.10, orders, billing, 1.10, 1.1"
+    })
+    void aNameThatASpreadsheetHasConvertedIsRejected(
+            String broker, String topic, String group, String name, String converted) throws IOException {
+        node.with(broker, topic, group, 3, 5_555);
+        exportAndAge("csv");
+        edit(text -> text.replace(name + ",", converted + ",").replace(",5555,", ",6000,"));
+        CommandRun result = importFile("--allow-backwards");
+
+        assertThat(node.table()).isEqualTo(aged);
+        assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(result.err()).contains("spreadsheet", converted);
+    }
+
+    @Test
+    void aNameInScientificNotationIsInvalid() throws IOException {
+        node.with("", "orders", "123456789012", 3, 5_555);
+        exportAndAge("csv");
+        edit(text -> text.replace("123456789012,", "1.23457E+11,"));
+
+        assertThat(importFile("--allow-backwards").err())
+                .contains("line 2: group has character", "Nothing was changed");
+        assertThat(node.table()).isEqualTo(aged);
+    }
+
+    @Test
+    void aNumberIsAValidNameAndOtherNamesMayBeEdited() throws IOException {
+        node.with("broker-c", "orders", "007", 3, 5_555);
+        exportAndAge("csv");
+        edit(text -> text.replace("broker-c", "broker-d") + "broker-c,orders,7,3,1,\n");
+
+        assertThat(importFile("").exitCode()).isZero();
+        assertThat(node.offset("broker-d", "orders", "007", 3)).isEqualTo(5_555);
+        assertThat(node.offset("broker-c", "orders", "7", 3)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"007, 7, 1", "123456789012345678, 123456789012345000, 1", "007, 8, 0"})
+    void aConvertedNumberIsAlsoFoundWithoutChecks(String group, String inFile, int exitCode) throws IOException {
+        node.with("", "orders", group, 0, 5);
+        Files.writeString(file(), "topic,group,queueId,offset\norders," + inFile + ",0,9\n");
+
+        assertThat(importFile("").exitCode()).isEqualTo(exitCode);
+        assertThat(node.run("offsets reset --execute --from-file " + file()).exitCode())
+                .isEqualTo(exitCode);
+        assertThat(node.size()).isEqualTo(2 - exitCode);
     }
 
     @Test

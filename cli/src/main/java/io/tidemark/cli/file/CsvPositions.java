@@ -181,7 +181,7 @@ final class CsvPositions {
             long offset = CsvNumber.parse(CsvColumn.offset, header.cell(cells, CsvColumn.offset));
             String check = header.cell(cells, CsvColumn.exportCheck);
             if (!check.isEmpty()) {
-                checks.add(ExportChecks.parse(check));
+                checks.add(ExportChecks.parse(check, row));
             }
             if (positions.add(new Position(key, offset))) {
                 budget.addPosition(key.row());

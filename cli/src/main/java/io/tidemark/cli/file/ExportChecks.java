@@ -2,6 +2,7 @@ package io.tidemark.cli.file;
 
 import io.tidemark.core.file.Excerpt;
 import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.offset.TableHash;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -18,7 +19,7 @@ final class ExportChecks implements Baseline {
     private static final int DIGITS = 12;
 
     /** The letter keeps spreadsheets from reading a cell as a number. */
-    private static final Pattern CELL = Pattern.compile("[xX][0-9a-fA-F]{" + DIGITS + "}");
+    private static final Pattern CELL = Pattern.compile("[xX][0-9a-fA-F]{" + DIGITS + "}([0-9a-fA-F]{4})?");
 
     private final long[] sorted;
 
@@ -37,17 +38,36 @@ final class ExportChecks implements Baseline {
         return TableHash.positionHash(rowHash, queueId, offset, false) >>> (Long.SIZE - 4 * DIGITS);
     }
 
-    static String cell(long check) {
-        return 'x' + HexFormat.of().toHexDigits(check, DIGITS);
+    /** Returns a line's cell in a CSV file. */
+    static String cell(long check, String row) {
+        return 'x' + HexFormat.of().toHexDigits(check, DIGITS) + namesCheck(row);
     }
 
-    /** @throws NumberFormatException names the column, the value and the remedy */
-    static long parse(String cell) {
+    /** Covers only the names that a spreadsheet may convert, so that an operator may still edit the others. Is "" if there are none. */
+    private static String namesCheck(String row) {
+        String names =
+                ifValue(RowKey.broker(row)) + '@' + ifValue(RowKey.topic(row)) + '@' + ifValue(RowKey.group(row));
+        return names.equals("@@") ? "" : HexFormat.of().toHexDigits(TableHash.rowHash(names), 4);
+    }
+
+    private static String ifValue(String name) {
+        return SpreadsheetNames.looksLikeValue(name) ? name : "";
+    }
+
+    /**
+     * @param row the row that the cell's line names
+     * @throws NumberFormatException names the column, the value and the remedy
+     */
+    static long parse(String cell, String row) {
         if (!CELL.matcher(cell).matches()) {
             throw new NumberFormatException(CsvColumn.exportCheck + "=" + Excerpt.of(cell)
                     + ", expected the exported value or an empty cell; a new offset belongs in the column offset");
         }
-        return HexFormat.fromHexDigitsToLong(cell, 1, cell.length());
+        if (!cell.substring(1 + DIGITS).equalsIgnoreCase(namesCheck(row))) {
+            throw new NumberFormatException("the export had other names than " + row + "; " + SpreadsheetNames.ADVICE
+                    + ". If you have changed a name on purpose, empty the line's " + CsvColumn.exportCheck);
+        }
+        return HexFormat.fromHexDigitsToLong(cell, 1, 1 + DIGITS);
     }
 
     @Override

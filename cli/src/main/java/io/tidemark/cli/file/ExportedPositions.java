@@ -140,7 +140,7 @@ public final class ExportedPositions {
                     .append(',')
                     .append(offsets.offset(i))
                     .append(',')
-                    .append(ExportChecks.cell(check(row, offsets, i)))
+                    .append(ExportChecks.cell(check(row, offsets, i), row))
                     .append('\n');
         }
         return lines.toString();

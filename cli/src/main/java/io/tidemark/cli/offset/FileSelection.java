@@ -3,17 +3,24 @@ package io.tidemark.cli.offset;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.file.Baseline;
+import io.tidemark.cli.file.FileFormat;
 import io.tidemark.cli.file.PositionFile;
+import io.tidemark.cli.file.SpreadsheetNames;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.client.GroupPosition;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.RowKey;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Decides which of a file's positions an operator means: the edited ones of an edited export, and otherwise all. */
 final class FileSelection {
@@ -23,11 +30,16 @@ final class FileSelection {
     private final PresentOffsets present;
     private final String clusterId;
 
-    FileSelection(PositionFile file, TidemarkClient client, Terminal terminal) throws TidemarkException {
+    /** @throws CommandFailedException if a spreadsheet has converted a group's name */
+    FileSelection(PositionFile file, TidemarkClient client, Terminal terminal)
+            throws TidemarkException, CommandFailedException {
         this.file = file;
         this.terminal = terminal;
         this.present = new PresentOffsets(client, terminal);
         this.clusterId = file.baseline() instanceof Baseline.None ? "" : present.clusterId();
+        if (file.format() == FileFormat.csv && file.baseline() instanceof Baseline.None) {
+            requireUnconvertedGroups(client);
+        }
     }
 
     /**
@@ -56,6 +68,27 @@ final class FileSelection {
                 + ", and leaving out " + ChangePlan.count(selected.size() - edited.size(), "untouched position") + ". "
                 + toUseAll);
         return edited;
+    }
+
+    /** Without checksums, only the cluster's groups show that a file's new group 7 was the group 007. */
+    private void requireUnconvertedGroups(TidemarkClient client) throws TidemarkException, CommandFailedException {
+        Set<String> numbers = file.positions().stream()
+                .map(position -> RowKey.group(position.key().row()))
+                .filter(SpreadsheetNames::isNumber)
+                .collect(Collectors.toSet());
+        List<String> known = numbers.isEmpty() ? List.of() : GroupSuggestion.groups(client);
+        for (String group : known) {
+            Optional<String> converted = SpreadsheetNames.savedForms(group)
+                    .filter(form -> numbers.contains(form) && !numbers.contains(group) && !known.contains(form))
+                    .findFirst();
+            if (converted.isPresent()) {
+                throw new CommandFailedException(
+                        ExitCode.FAILED,
+                        "the file has the new group " + converted.get() + ", and not the existing group " + group + ": "
+                                + SpreadsheetNames.ADVICE + ". Nothing was changed. If the new group is right, give it"
+                                + " its first offset with 'tidemark offsets set'.");
+            }
+        }
     }
 
     /** Returns why the plan's moves may not all be edits, or "". */

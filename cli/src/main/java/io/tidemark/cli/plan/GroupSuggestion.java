@@ -40,12 +40,7 @@ public final class GroupSuggestion {
     /** Prints a suggestion if there is no such group or topic of it, but one with a similar name that the account may list. */
     public static void offer(TidemarkClient client, Terminal terminal, String name, Optional<String> topic)
             throws TidemarkException {
-        List<String> groups;
-        try {
-            groups = client.listGroups().stream().map(GroupSummary::group).toList();
-        } catch (NoPermissionException mayNotList) {
-            return;
-        }
+        List<String> groups = groups(client);
         if (!groups.contains(name)) {
             NearestName.likely(name, groups).ifPresent(meant -> terminal.say("Did you mean the group " + meant + "?"));
         } else if (topic.isPresent()) {
@@ -56,6 +51,15 @@ public final class GroupSuggestion {
             NearestName.likely(topic.get(), topics)
                     .filter(meant -> !topics.contains(topic.get()))
                     .ifPresent(meant -> terminal.say("Did you mean the topic " + meant + "?"));
+        }
+    }
+
+    /** Returns the cluster's groups, or none if the account may not list them. */
+    public static List<String> groups(TidemarkClient client) throws TidemarkException {
+        try {
+            return client.listGroups().stream().map(GroupSummary::group).toList();
+        } catch (NoPermissionException mayNotList) {
+            return List.of();
         }
     }
 }
