@@ -93,14 +93,48 @@ final class BrokerLookup {
 
     /**
      * Throws if the store's consumer is in broadcasting mode. A push or pull consumer registers only after it has loaded its
-     * store, so it is not found before the store's next use.
+     * store, so until then only {@link #requireClusteringAtStart} can tell.
      *
      * @throws IllegalStateException if the consumer broadcasts
      */
     void requireClustering(OffsetStore store) {
-        if (!isBroadcasting(store)) {
-            return;
+        if (isBroadcasting(store)) {
+            rejectBroadcasting();
         }
+    }
+
+    /** As {@link #requireClustering}, for a consumer that is loading its store. */
+    void requireClusteringAtStart(OffsetStore store) {
+        if (isBroadcasting(store) || (ConsumerCalls.isStarting() && hasKeptDefaultName())) {
+            rejectBroadcasting();
+        }
+    }
+
+    /**
+     * Whether the starting consumer's client instance is certain to be called DEFAULT. RocketMQ gives a clustering consumer a new name
+     * instead, before it creates that instance and loads the store. An instance with an application's own name may be any consumer's.
+     */
+    private boolean hasKeptDefaultName() {
+        boolean hasNewDefault = false;
+        try {
+            for (Map.Entry<?, ?> instance :
+                    table(MQClientManager.getInstance(), "factoryTable").entrySet()) {
+                String clientId = (String) instance.getKey();
+                // An instance registers a producer of its own when it starts.
+                boolean isNew = table(instance.getValue(), "producerTable").isEmpty();
+                if (clientId.matches("[^@]*@DEFAULT(@.*)?")) {
+                    hasNewDefault |= isNew;
+                } else if (isNew || !clientId.matches("[^@]*@[0-9]+#-?[0-9]+(@.*)?")) {
+                    return false;
+                }
+            }
+        } catch (UnknownConsumerException alreadyLogged) {
+            return false;
+        }
+        return hasNewDefault;
+    }
+
+    private void rejectBroadcasting() {
         String message = "group=" + group + ": TidemarkOffsetStore does not support broadcasting mode, because the"
                 + " group's consumers would overwrite each other's offsets. The consumer reads and commits nothing."
                 + " Remove the call of setOffsetStore, or use MessageModel.CLUSTERING";

@@ -169,7 +169,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
                 group,
                 shutdownWait,
                 LATENESS,
-                ConsumerShutdown::isCalling,
+                ConsumerCalls::isShuttingDown,
                 new BrokerLookup(group)::brokersOf,
                 background());
     }
@@ -220,7 +220,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
     /** Clears the in-memory offsets. RocketMQ calls this when a consumer starts. */
     @Override
     public void load() {
-        consumers.requireClustering(this);
+        consumers.requireClusteringAtStart(this);
         if (offsets.size() > 0) {
             LOG.warn(
                     "group={}: a consumer is starting with another consumer's store, whose in-memory "

@@ -4,6 +4,9 @@ import static io.tidemark.rocketmq.TwinGroups.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.failover.cluster.JavaProcess;
+import java.nio.file.Path;
+import java.util.List;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
@@ -15,6 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real consumers in broadcasting mode, which would share one offset for each queue in Tidemark. */
 @Tag("slow")
@@ -44,6 +50,24 @@ class BroadcastingTest {
             assertThatThrownBy(consumer::start).hasMessageContainingAll("broadcasting", "setOffsetStore");
         } finally {
             consumer.shutdown();
+        }
+    }
+
+    /** Runs in a JVM of its own, because the other tests' clients have instance names. */
+    @ParameterizedTest
+    @EnumSource(names = {"V4_9", "CURRENT"})
+    void pushAndPullConsumersWithDefaultSettingsDoNotStart(ClientRelease release, @TempDir Path directory)
+            throws Exception {
+        try (JavaProcess program =
+                release.start(directory, BroadcastingStart.class, List.of(rocketMq.nameServerAddress()))) {
+            assertThat(program.awaitExit()).as("%s", program.printed()).isZero();
+            assertThat(program.printed())
+                    .filteredOn(line -> line.startsWith("result: "))
+                    .containsExactly(
+                            "result: BROADCASTING refused",
+                            "result: BROADCASTING refused",
+                            "result: CLUSTERING started",
+                            "result: CLUSTERING started");
         }
     }
 

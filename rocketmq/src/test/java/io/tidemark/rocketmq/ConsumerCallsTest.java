@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ConsumerShutdownTest {
+class ConsumerCallsTest {
 
     /** A consumer whose methods record their caller. */
     private static final class Looking extends DefaultLitePullConsumerImpl {
@@ -24,12 +24,12 @@ class ConsumerShutdownTest {
 
         @Override
         public synchronized void shutdown() {
-            seen = ConsumerShutdown.isCalling();
+            seen = ConsumerCalls.isShuttingDown();
         }
 
         @Override
         public void persistConsumerOffset() {
-            seen = ConsumerShutdown.isCalling();
+            seen = ConsumerCalls.isShuttingDown();
         }
     }
 
@@ -47,7 +47,7 @@ class ConsumerShutdownTest {
         assertThat(
                         new Object() {
                             boolean shutdown() {
-                                return ConsumerShutdown.isCalling();
+                                return ConsumerCalls.isShuttingDown();
                             }
                         }.shutdown())
                 .isFalse();

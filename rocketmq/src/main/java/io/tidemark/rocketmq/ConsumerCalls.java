@@ -4,7 +4,7 @@ import java.lang.StackWalker.Option;
 import org.apache.rocketmq.client.impl.consumer.MQConsumerInner;
 
 /**
- * Detects whether the caller is a consumer's shutdown. RocketMQ's consumers never close their offset store. Their
+ * Detects whether the caller is a consumer's start or shutdown. RocketMQ's consumers never close their offset store. Their
  * shutdown persists one last time on an application thread, through the same method that the scheduler calls every 5 s.
  * The scheduler must not block, but a shutdown must, or the last offsets would be lost when the process exits
  * (apache/rocketmq#3143).
@@ -18,15 +18,23 @@ import org.apache.rocketmq.client.impl.consumer.MQConsumerInner;
  *   <li>Frameworks would never call a separate {@code close} method.
  * </ul>
  */
-final class ConsumerShutdown {
+final class ConsumerCalls {
 
     private static final StackWalker STACK = StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE);
 
-    private ConsumerShutdown() {}
+    private ConsumerCalls() {}
 
-    static boolean isCalling() {
+    static boolean isStarting() {
+        return isCalling("start");
+    }
+
+    static boolean isShuttingDown() {
+        return isCalling("shutdown");
+    }
+
+    private static boolean isCalling(String method) {
         return STACK.walk(
-                frames -> frames.anyMatch(frame -> frame.getMethodName().equals("shutdown")
+                frames -> frames.anyMatch(frame -> frame.getMethodName().equals(method)
                         && MQConsumerInner.class.isAssignableFrom(frame.getDeclaringClass())));
     }
 }
