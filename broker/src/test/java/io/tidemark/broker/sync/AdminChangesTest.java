@@ -6,6 +6,7 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.wire.AdminCommand;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -227,6 +228,18 @@ class AdminChangesTest extends TermFixture {
         assertThat(tidemark.isHeld(ROW, 0)).isFalse();
         assertThat(tidemark.events).hasSize(1);
         assertThat(tidemark.notices).containsExactly("dropped-changes");
+    }
+
+    @Test
+    void eachDroppedChangeIsNamed() {
+        Running master = observer();
+        for (List<String> rows : List.of(List.of(ROW, "orders@audit"), List.of("orders@later"))) {
+            rows.forEach(row -> tidemark.reset(row, 0, 50));
+            master.receiveChanges();
+            master.run(2);
+
+            assertThat(tidemark.noticeTexts).last().asString().contains(rows);
+        }
     }
 
     @Test

@@ -41,6 +41,7 @@ public final class FakeTidemark {
     private @Nullable NavigableSet<String> cachedNames;
 
     public final List<String> notices = new CopyOnWriteArrayList<>();
+    public final List<String> noticeTexts = new CopyOnWriteArrayList<>();
 
     /** The admins' changes, and the rewinds and deletes of ordinary writes. */
     final List<String> events = new CopyOnWriteArrayList<>();
@@ -306,6 +307,7 @@ public final class FakeTidemark {
             reach(null);
             if (!informational) {
                 notices.add(kind);
+                noticeTexts.add(text);
             }
         }
     }

@@ -214,7 +214,7 @@ final class Attachment {
             } else if (before.equals(Claim.NONE) && evidence.facts.has(Fact.OBSERVER)) {
                 context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + store.broker.address());
                 return stayOut(
-                        "Tidemark has imported positions of this broker; set tidemarkMode=full, or remove them with: tidemark brokers forget NAME --delete-positions");
+                        "Tidemark has imported positions of this broker; switch it to the full mode, or remove them with: tidemark brokers forget NAME --delete-positions");
             }
             if (!claimant.holds(before)) {
                 takeover.saw(before);

@@ -19,7 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Applies the changes that were made in Tidemark to an attached master's table and to its copy. Not thread-safe. */
 final class IncomingChanges {
@@ -37,6 +39,9 @@ final class IncomingChanges {
     private Set<String> replaced = new HashSet<>();
 
     private Set<String> replacedEarlier = new HashSet<>();
+
+    /** The rows in which the current watch response has a change that the broker does not apply. */
+    private final SortedSet<String> dropped = new TreeSet<>();
 
     /** Whether the next watch response has the changes that were made while the broker could not reach Tidemark. */
     private boolean hasWaited;
@@ -96,6 +101,8 @@ final class IncomingChanges {
                 store.mark.setRevision(changes.revision);
                 store.mark.renewAndAdvance(Stamps.bucketsOf(reset));
             }
+            notices.raiseFor(Notice.DROPPED_CHANGES, dropped);
+            dropped.clear();
         }
         replacedEarlier = replaced;
         replaced = new HashSet<>();
@@ -106,7 +113,7 @@ final class IncomingChanges {
     private void decline(Row change, Map<String, Row> batch) {
         String name = change.key();
         if (Rows.isReset(change)) {
-            notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
+            dropped.add(name);
         }
         boolean isAbsent = !store.offsets.rows().containsKey(name) && !wasReplaced(name);
         if (isAbsent && (!control.changesOffsets || !Rows.isReset(change))) {
@@ -137,7 +144,7 @@ final class IncomingChanges {
             boolean movedHere = ownChanges.containsKey(queueId) || !Objects.equals(own, copy.get(name, queueId));
             if (change.held(i) && admins.has(name, queueId)) {
                 // The write of the tool's change releases the position.
-                notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
+                dropped.add(name);
                 continue;
             }
             if (change.held(i)) {

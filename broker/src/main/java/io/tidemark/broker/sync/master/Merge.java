@@ -135,7 +135,9 @@ final class Merge {
             targets.replaceAll((queueId, offset) -> target(change.key(), queueId, offset, false, null));
             boolean hasIt =
                     change.replace() ? own.equals(targets) : own.entrySet().containsAll(targets.entrySet());
-            report.droppedChanges += hasIt ? 0 : 1;
+            if (!hasIt) {
+                report.dropped.add(change.key());
+            }
         }
     }
 
@@ -149,7 +151,9 @@ final class Merge {
                 && (row == null ? evidence.acceptsChanges(name) : comparison.acceptsChanges(row));
         if (unseen != null && Rows.isReset(unseen)) {
             descent.addUnstampedReset(name);
-            report.droppedChanges += accepts && !givesWay(unseen) ? 0 : 1;
+            if (!accepts || givesWay(unseen)) {
+                report.dropped.add(name);
+            }
         }
         if (unseen != null && unseen.replace()) {
             replaceRow(name, row, accepts && !givesWay(unseen));
@@ -252,7 +256,7 @@ final class Merge {
         if (target != null && !target.equals(own)) {
             descent.addTakenReset(name);
         }
-        report.addReset(decision, current, commits != null && commits.haveOverwritten(offset));
+        report.addReset(name, decision, current, commits != null && commits.haveOverwritten(offset));
         return target;
     }
 

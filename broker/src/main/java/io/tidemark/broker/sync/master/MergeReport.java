@@ -9,6 +9,8 @@ import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.term.OwnStore;
 import java.util.Collections;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the results of a {@link Merge}, and raises the notices for those that an operator must learn of. Not thread-safe. */
@@ -23,7 +25,9 @@ final class MergeReport {
     int unproven;
 
     int rewound;
-    int droppedChanges;
+
+    /** The rows with a change made in Tidemark that the broker has not applied. */
+    final SortedSet<String> dropped = new TreeSet<>();
 
     /** The positions for which Tidemark had a later offset than the broker. */
     int outdated;
@@ -79,7 +83,7 @@ final class MergeReport {
     }
 
     /** @param wasOverwritten whether a consumer that had missed the reset has replaced it in the broker's table */
-    void addReset(Decision decision, @Nullable Long own, boolean wasOverwritten) {
+    void addReset(String row, Decision decision, @Nullable Long own, boolean wasOverwritten) {
         Facts facts = decision.facts;
         countRewind(decision, own);
         if (!decision.isTaken()) {
@@ -89,7 +93,9 @@ final class MergeReport {
             includesStored &= followed;
             // Without a claim, Tidemark has not recorded whether any master saw the reset.
             boolean mayBeLost = evidence.claim.mark == 0 || facts.has(Fact.RETRY) || !followed || wasOverwritten;
-            droppedChanges += mayBeLost && !facts.has(Fact.UNSEEN) ? 1 : 0;
+            if (mayBeLost && !facts.has(Fact.UNSEEN)) {
+                dropped.add(row);
+            }
         }
     }
 
@@ -102,8 +108,8 @@ final class MergeReport {
     void raise(OwnStore store, Notices notices, int storedPositions, boolean hasTakenState) {
         String positions = " positions=" + storedPositions;
         // A broker with another log and no offsets does not write, so the changes stay in Tidemark.
-        if (droppedChanges > 0 && (evidence.log != Evidence.Log.OTHER || store.hasOffsets())) {
-            notices.raise(Notice.DROPPED_CHANGES, "changes=" + droppedChanges);
+        if (evidence.log != Evidence.Log.OTHER || store.hasOffsets()) {
+            notices.raiseFor(Notice.DROPPED_CHANGES, dropped);
         }
         if (rewound > REWOUND_MAX || (rewound > 1 && 2 * rewound > storedPositions)) {
             notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);

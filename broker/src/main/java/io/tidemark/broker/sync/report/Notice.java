@@ -33,12 +33,12 @@ public enum Notice {
             + " history"),
     DROPPED_CHANGES(
             "the broker did not apply changes made in Tidemark, because they were meant for another store or a deleted topic, may be older than"
-                    + " its own offsets or an admin tool's change, or it has tidemarkMode=observe. Repeat them if they are still wanted"),
+                    + " its own offsets or an admin tool's change, or it only observes. Repeat them if they are still wanted"),
     OVERRULED(
             "a change made in Tidemark has replaced one that an admin tool made at the broker at about the same time. Repeat the tool's change if it is still wanted"),
     FOREIGN_OFFSETS(
-            "the broker does not use Tidemark, because tidemarkMode=observe would overwrite positions that come from an"
-                    + " import or the consumer plug-in. Set tidemarkMode=full, which keeps the positions that the broker lacks, or"
+            "the broker does not use Tidemark, because it only observes, and so would overwrite positions that come from an"
+                    + " import or the consumer plug-in. Switch it to the full mode, which keeps the positions that the broker lacks, or"
                     + " remove them with: tidemark brokers forget NAME --delete-positions"),
     FAILED_WRITES(
             "the broker could not write to its log, so RocketMQ may have dropped timer messages or retries. Their progress is only as"

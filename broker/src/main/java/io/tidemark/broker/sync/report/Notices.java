@@ -10,9 +10,12 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes {@link Notice}s to the broker's log at once, and to Tidemark when it is reachable. Thread-safe. */
@@ -20,9 +23,14 @@ public final class Notices {
     /** How often a lasting condition is reported again. */
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+    private static final int NAMED_MAX = 10;
+
     private final PluginLog logger;
     private final LongSupplier nanoClock;
     private final Map<Notice, Long> raisedNanos = new EnumMap<>(Notice.class);
+    /** A hash of the rows that each kind has named last. */
+    private final Map<Notice, Integer> namedRows = new ConcurrentHashMap<>();
+
     /** The texts that Tidemark does not have yet, oldest first. */
     private final Map<Notice, String> unsent = new LinkedHashMap<>();
 
@@ -42,18 +50,36 @@ public final class Notices {
      * @param details facts as {@code key=value}
      */
     public void raise(Notice notice, String details) {
+        raise(notice, details, /* isNews= */ false);
+    }
+
+    /** Raises a notice of changes that an operator may have to repeat, unless there are none, or it has just named the same rows. */
+    public void raiseFor(Notice notice, SortedSet<String> rows) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        String details = "rows=" + rows.size() + " names="
+                + rows.stream().limit(NAMED_MAX).collect(Collectors.joining(","));
+        boolean isNews = !Integer.valueOf(rows.hashCode()).equals(namedRows.put(notice, rows.hashCode()));
+        if (raise(notice, rows.size() > NAMED_MAX ? details + "; the broker's log has all names" : details, isNews)) {
+            rows.stream().skip(NAMED_MAX).forEach(row -> logger.info(Texts.label(notice) + " also concerns " + row));
+        }
+    }
+
+    private boolean raise(Notice notice, String details, boolean isNews) {
         String text = notice.text + " (" + details + ")";
         synchronized (this) {
             long now = nanoClock.getAsLong();
             Long before = raisedNanos.get(notice);
-            if (before != null && now - before < REPEAT_NANOS) {
-                return;
+            if (!isNews && before != null && now - before < REPEAT_NANOS) {
+                return false;
             }
             raisedNanos.put(notice, now);
             unsent.put(notice, text);
             latest = Texts.label(notice);
         }
         logger.warn("notice=" + Texts.label(notice) + ": " + text);
+        return true;
     }
 
     /** Returns the kind of this process's latest notice, or "none". */
@@ -72,7 +98,7 @@ public final class Notices {
         for (Map.Entry<Notice, String> notice = oldest(); notice != null; notice = oldest()) {
             send(tidemark, Texts.label(notice.getKey()), notice.getValue(), false);
             synchronized (this) {
-                unsent.remove(notice.getKey());
+                unsent.remove(notice.getKey(), notice.getValue());
             }
         }
         while (!unsentRecords.isEmpty()) {

@@ -53,8 +53,6 @@ public final class Inbox {
         Map<String, Row> later = new HashMap<>();
         changes.stream().filter(Rows::isReset).forEach(change -> later.put(change.key(), change));
         SortedSet<String> rows = later.isEmpty() ? Collections.emptySortedSet() : adminChanges.overrule(later);
-        if (!rows.isEmpty()) {
-            notices.raise(Notice.OVERRULED, "rows=" + rows.size() + " first=" + rows.first());
-        }
+        notices.raiseFor(Notice.OVERRULED, rows);
     }
 }

@@ -143,7 +143,7 @@ class MergeRulesTest extends RulesFixture {
                 + " outdated".repeat(merge.report.outdated)
                 + " rewound".repeat(merge.report.rewound)
                 + " declined".repeat(merge.report.declined)
-                + " dropped".repeat(merge.report.droppedChanges)
+                + " dropped".repeat(merge.report.dropped.size())
                 + " retained"
                         .repeat(context.inbox.retained.supersede(row -> true).size())
                 + observedRepeats();
