@@ -28,6 +28,8 @@ class AffectedBrokersTest {
 
     private static final String RESET = "offsets reset --group billing --topic orders --to-offset 0 --execute";
 
+    private static final String OBSERVES = "broker-a only observes";
+
     @AutoClose
     private final TableNode node = new TableNode()
             .with("", "orders", "billing", 0, 100)
@@ -79,20 +81,20 @@ class AffectedBrokersTest {
         "groups clone billing canary"
     })
     void aChangeOfAnObservingBrokerIsRejected(String line) {
-        node.lists(broker("broker-a", true).withObserving(true), broker("broker-b", true));
+        node.lists(broker("broker-a", true), broker("broker-b", true));
+        node.objects(OBSERVES);
 
         assertRejectedBecauseBrokerAObserves(line);
     }
 
     @Test
     void anImportIsRejectedOnlyIfItWouldChangeAnObservingBroker(@TempDir Path directory) throws IOException {
-        node.lists(broker("broker-a", false).withObserving(true));
+        node.objects(OBSERVES);
         Path file = directory.resolve("offsets.csv");
         String otherBroker = "broker,topic,group,queueId,offset\nbroker-b,orders,billing,0,200\n";
 
         Files.writeString(file, otherBroker + ",orders,billing,0,101\n");
         assertRejectedBecauseBrokerAObserves("offsets import " + file);
-        assertThat(messages("offsets import " + file)).contains("brokers forget broker-a --delete-positions");
 
         Files.writeString(file, otherBroker + ",orders,billing,0,100\n");
         assertThat(messages("offsets import " + file + " --execute")).contains("Committed 1 position");
@@ -100,22 +102,21 @@ class AffectedBrokersTest {
 
     @Test
     void aCloneIsRejectedEvenIfTheObservingBrokersCopyIsEqual() {
-        node.with("", "orders", "canary", 0, 100).lists(broker("broker-a", true).withObserving(true));
+        node.with("", "orders", "canary", 0, 100).objects(OBSERVES);
 
         assertRejectedBecauseBrokerAObserves("groups clone billing canary");
     }
 
     private void assertRejectedBecauseBrokerAObserves(String line) {
-        String remark = "broker-a runs with tidemarkMode=observe, so it takes no changes from Tidemark. Use mqadmin";
         Map<PositionKey, Long> before = node.table();
 
         assertThat(messages(line))
-                .contains("With --execute it will be rejected: " + remark)
+                .contains("With --execute it will be rejected: " + OBSERVES)
                 .doesNotContain("Attached:", "Add --execute");
         CommandRun executed = run(line + " --execute --server " + node.address());
 
         assertThat(executed.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(executed.err()).contains("Nothing was changed: " + remark);
+        assertThat(executed.err()).contains("Nothing was changed: " + OBSERVES);
         assertThat(node.table()).isEqualTo(before);
     }
 

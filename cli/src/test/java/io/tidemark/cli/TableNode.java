@@ -68,6 +68,7 @@ public final class TableNode implements AutoCloseable {
     /** What happens right after positions were committed. */
     private Runnable afterCommit = () -> {};
 
+    private String objection = "";
     private Runnable beforeRead = () -> {};
     private Runnable beforeStatus = () -> {};
     private volatile ExtFields statusFields = ExtFields.EMPTY;
@@ -110,6 +111,11 @@ public final class TableNode implements AutoCloseable {
 
     synchronized boolean holds(String broker, String topic, String group, int queueId) {
         return held.contains(PositionKey.of(broker, topic, group, queueId));
+    }
+
+    /** Makes the check of a plan object to any change of the default broker. */
+    synchronized void objects(String reason) {
+        objection = reason;
     }
 
     synchronized void belongsTo(String otherClusterId) {
@@ -242,9 +248,22 @@ public final class TableNode implements AutoCloseable {
             case RequestCode.DELETE_OFFSETS -> sendChanged(peer, request, delete(request));
             case RequestCode.CLONE_GROUP -> sendChanged(peer, request, cloneGroup(request));
             case RequestCode.LIST_BROKERS, RequestCode.FORGET_BROKER -> respondAboutBrokers(peer, request);
+            case RequestCode.CHECK_CHANGE -> check(peer, request);
             case RequestCode.WRITE_SNAPSHOT ->
                 send(peer, request, AnswerHeader.success(revision).toFields());
             default -> reject(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
+        }
+    }
+
+    /** Unless the test has set an objection, responds as the previous release does. */
+    private void check(ScriptedNode.Peer peer, RemotingCommand request) throws IOException {
+        if (objection.isEmpty()) {
+            reject(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
+        } else if (keys(CommitOffsetsBody.decode(request.body()).positions()).stream()
+                .anyMatch(key -> RowKey.isOfBroker(key.row(), ""))) {
+            send(peer, request, ExtFields.of(FieldName.OBJECTION, objection));
+        } else {
+            send(peer, request, ExtFields.EMPTY);
         }
     }
 

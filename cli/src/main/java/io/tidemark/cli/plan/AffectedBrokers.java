@@ -12,7 +12,6 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.protocol.ObservingRemark;
 import io.tidemark.core.report.Words;
 import java.util.HashMap;
 import java.util.List;
@@ -52,9 +51,6 @@ public final class AffectedBrokers {
 
     private final List<BrokerStatus> withPlugin;
 
-    /** The names of the observing brokers in the plan. */
-    private final List<String> observing;
-
     /** The brokers in the plan, by their names in position keys. */
     private final Set<String> planned;
 
@@ -64,7 +60,6 @@ public final class AffectedBrokers {
 
     private AffectedBrokers(
             List<BrokerStatus> claimed,
-            List<BrokerStatus> allObserving,
             Set<String> planned,
             Optional<String> leftOut,
             Change change,
@@ -74,10 +69,6 @@ public final class AffectedBrokers {
         this.leftOut = leftOut;
         this.withPlugin = claimed.stream()
                 .filter(broker -> planned.contains(keyName(broker)))
-                .toList();
-        this.observing = allObserving.stream()
-                .filter(broker -> planned.contains(keyName(broker)))
-                .map(BrokerStatus::name)
                 .toList();
         this.planned = planned;
     }
@@ -91,7 +82,6 @@ public final class AffectedBrokers {
         List<BrokerStatus> claimed = client.listBrokers().brokers();
         return new AffectedBrokers(
                 claimed,
-                claimed.isEmpty() ? List.of() : client.listObservingBrokers(),
                 planned,
                 claimed.isEmpty() ? Optional.empty() : Site.leftOut(client),
                 change,
@@ -109,18 +99,7 @@ public final class AffectedBrokers {
 
     /** Returns why the nodes would reject the plan, for {@link PlanOptions#admits}, or "". */
     public String objection() {
-        if (observing.isEmpty()) {
-            return objection
-                    .map(found -> new FreeText(found.reason()).toString())
-                    .orElse("");
-        }
-        return ObservingRemark.of(observing) + "."
-                + withPlugin.stream()
-                        .filter(broker -> !broker.attached() && observing.contains(broker.name()))
-                        .findFirst()
-                        .map(broker -> " If it was renamed or retired, run 'tidemark brokers forget " + broker.name()
-                                + " --delete-positions'.")
-                        .orElse("");
+        return objection.map(found -> new FreeText(found.reason()).toString()).orElse("");
     }
 
     Set<String> attachedNames() {

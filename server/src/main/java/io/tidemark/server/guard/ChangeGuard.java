@@ -172,6 +172,6 @@ public final class ChangeGuard {
     }
 
     private ChangeRules rules() {
-        return new ChangeRules(members.states(), members.neighbours(), lag.view(), names);
+        return new ChangeRules(members.states(), members::isForcedToObserve, members.neighbours(), lag.view(), names);
     }
 }

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toSet;
 import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
-import io.tidemark.core.protocol.ObservingRemark;
 import io.tidemark.core.protocol.lag.BrokerCatalog;
 import io.tidemark.core.report.Words;
 import io.tidemark.core.spelling.NearestName;
@@ -36,14 +35,21 @@ final class ChangeRules {
     /** The brokers that have a claim, by their names in the table. */
     private final Map<String, Broker> claimed;
 
+    private final Predicate<Broker> isForcedToObserve;
     private final Set<String> neighbours;
     private final LagView reports;
     private final BrokerNames names;
 
     /** @param neighbours the brokers that the plug-in has found in its RocketMQ clusters, by the names that clients see */
-    ChangeRules(List<Broker> claimed, Set<String> neighbours, LagView reports, BrokerNames names) {
+    ChangeRules(
+            List<Broker> claimed,
+            Predicate<Broker> isForcedToObserve,
+            Set<String> neighbours,
+            LagView reports,
+            BrokerNames names) {
         this.claimed = claimed.stream()
                 .collect(toMap(broker -> broker.defaultBroker() ? "" : broker.broker(), Function.identity()));
+        this.isForcedToObserve = isForcedToObserve;
         this.neighbours = neighbours;
         this.reports = reports;
         this.names = names;
@@ -67,7 +73,31 @@ final class ChangeRules {
         List<String> observers = claimedBrokers(change, (broker, target) -> broker.observing());
         return observers.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Objection(() -> ObservingRemark.of(observers), false));
+                : Optional.of(new Objection(() -> whyObserving(change, observers), false));
+    }
+
+    private String whyObserving(OperatorChange change, List<String> observers) {
+        List<String> forced = claimedBrokers(change, (broker, target) -> isForcedToObserve.test(broker));
+        List<String> gone = claimedBrokers(change, (broker, target) -> broker.observing() && !broker.attached());
+        String reason;
+        if (!forced.isEmpty()) {
+            reason = "the plug-in of " + Words.some(forced)
+                    + " only observes, because it was not tested with that RocketMQ"
+                    + " release, so it takes no changes from Tidemark. Use mqadmin on the broker, or install a newer"
+                    + " plug-in, or set tidemarkAllowRelease and restart the broker";
+        } else if (observers.size() == 1) {
+            reason = observers.get(0) + " runs with tidemarkMode=observe, so it takes no changes from Tidemark."
+                    + " Use mqadmin on the broker, or set tidemarkMode=full and restart it";
+        } else {
+            reason = Words.some(observers) + " run with tidemarkMode=observe, so they take no changes from Tidemark."
+                    + " Use mqadmin on those brokers, or set tidemarkMode=full and restart them";
+        }
+        return gone.isEmpty() ? reason : reason + ". " + ifGone(gone.get(0));
+    }
+
+    private static String ifGone(String broker) {
+        return "If " + broker + " is gone for good, run 'tidemark brokers forget " + ShellWord.quoted(broker)
+                + " --delete-positions'";
     }
 
     /**
@@ -84,9 +114,7 @@ final class ChangeRules {
                 () -> "the master of " + Words.some(absent)
                         + " is not in contact with Tidemark, so the change cannot take effect now."
                         + " If the master runs, use mqadmin, or else wait until it is attached. To store the change until then, "
-                        + QUEUE_IT + ". If the broker is gone for good, run 'tidemark brokers forget "
-                        + ShellWord.quoted(absent.get(0))
-                        + " --delete-positions'",
+                        + QUEUE_IT + ". " + ifGone(absent.get(0)),
                 true));
     }
 

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -151,11 +152,20 @@ public final class BrokerMembers {
     }
 
     /** Whether the holder of a broker's claim has reported its clean stop, and nothing since. */
-    private synchronized boolean hasStopped(BrokerListBody.Broker claim) {
+    private boolean hasStopped(BrokerListBody.Broker claim) {
+        return holderReports(claim, MemberReport::stopping);
+    }
+
+    /** Whether the holder of a broker's claim observes only because its RocketMQ release is untested. */
+    public boolean isForcedToObserve(BrokerListBody.Broker claim) {
+        return holderReports(claim, report -> report.mode().equals("forced-observe"));
+    }
+
+    private synchronized boolean holderReports(BrokerListBody.Broker claim, Predicate<MemberReport> fact) {
         Roster roster = rosters.get(claim.defaultBroker() ? "" : claim.broker());
         return roster != null
                 && roster.reports().stream()
-                        .anyMatch(report -> report.stopping()
+                        .anyMatch(report -> fact.test(report)
                                 && report.address().equals(claim.owner())
                                 && report.forecast().token() == claim.token());
     }

@@ -10,10 +10,12 @@ import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.routing.ServedRequest;
+import io.tidemark.server.verdict.MemberReports;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,6 +106,27 @@ class ObservingBrokersTest {
         succeeded(send(request.code(), fields, brokers));
 
         assertThat(served.store.status().table().hash()).isNotEqualTo(hashBefore);
+    }
+
+    @Test
+    void aBrokerThatIsForcedToObserveNeedsAnotherRemedy() throws Exception {
+        byte[] report = new MemberReports()
+                .forcedToObserve(
+                        observer.currentClaim().owner(), observer.currentClaim().token())
+                .encode();
+        succeeded(observer.call(RequestCode.REPORT_MEMBER, ServedStore.parseFields("bname=broker-b"), report));
+
+        assertThat(send(RequestCode.RESET_OFFSETS, "reason=r", "broker-b").remark())
+                .contains("broker-b only observes", "tidemarkAllowRelease", "mqadmin")
+                .doesNotContain("tidemarkMode");
+    }
+
+    @Test
+    void aDetachedObserverMayBeGone() throws Exception {
+        served.store.clockMillis = () -> System.currentTimeMillis() + 60_000;
+
+        assertThat(send(RequestCode.RESET_OFFSETS, "reason=r", "broker-b").remark())
+                .contains("tidemarkMode=observe", "tidemark brokers forget broker-b --delete-positions");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Map;
 /** Builds the reports of protected members, each newer than the one before. */
 public final class MemberReports {
     private long sequence;
+    private String mode = "full";
     private Map<String, Boolean> neighbours = Map.of();
 
     public MemberReport master(long token, MemberReport.Peer... peers) {
@@ -19,6 +20,12 @@ public final class MemberReports {
     public MemberReport masterBeside(long token, String neighbour) {
         neighbours = Map.of(neighbour, false);
         return master(token);
+    }
+
+    /** Returns the report of a master that observes only because of its RocketMQ release. */
+    public MemberReport forcedToObserve(String address, long token) {
+        mode = "forced-observe";
+        return report(address, 1, false, token);
     }
 
     /** Returns a master's last report before a clean stop. */
@@ -59,7 +66,7 @@ public final class MemberReports {
                 session,
                 ++sequence,
                 stopping,
-                "full",
+                mode,
                 "1",
                 "5",
                 forecast,
