@@ -137,9 +137,7 @@ final class NodeResponse {
                 new OffsetAnswer(found.offsets().get(0), found.revision(), found.stale()),
                 Times.known(
                         1_000 * QueryOffsetsResponseBody.decode(command.body()).movedSeconds(0)),
-                !command.extFields()
-                        .getOr(QueryOffsetsResponseBody.RESETS_FIELD, "")
-                        .equals("0"));
+                !command.extFields().getOr(FieldName.RESETS, "").equals("0"));
     }
 
     /** Returns the format levels, or empty if the node runs the first release, which does not know the request. */

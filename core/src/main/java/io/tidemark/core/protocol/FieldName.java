@@ -129,6 +129,7 @@ public final class FieldName {
     public static final String INFORMATIONAL = "informational";
 
     public static final String RETIRED_MILLIS = "retiredMillis";
+    public static final String RESETS = "resets";
     public static final String REVERSE = "reverse";
     public static final String REPORT = "report";
     public static final String BACKED_UP = "backedUp";

@@ -17,9 +17,6 @@ public final class QueryOffsetsResponseBody {
     /** The offset of a position that does not exist. */
     public static final long NONE = -1;
 
-    /** The header field beside version 2: how many of the positions have a reset that no commit has followed. */
-    public static final String RESETS_FIELD = "resets";
-
     private static final int VERSION = 1;
     private static final int VERSION_WITH_TIMES = 2;
 

@@ -1,5 +1,7 @@
 package io.tidemark.core.protocol.verdict;
 
+import io.tidemark.core.spelling.ShellWord;
+
 /** A verdict with its explanation. The factories are the findings that no member can make about itself. */
 record Finding(Verdict verdict, String kind, String cause, String remedy) {
     private static final String CHECK_PLUGIN =
@@ -137,9 +139,8 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
         return new Finding(verdict, kind, cause + " " + rejection.cause(), rejection.remedy());
     }
 
-    /** A broker's name may have a '|', and no other character that a shell interprets. */
     private static String retire(String broker) {
-        return "'tidemark brokers retire " + (broker.contains("|") ? '"' + broker + '"' : broker) + "'.";
+        return "'tidemark brokers retire " + ShellWord.quoted(broker) + "'.";
     }
 
     private static Finding unknown(String kind, String cause, String remedy) {

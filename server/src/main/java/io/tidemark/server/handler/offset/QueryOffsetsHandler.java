@@ -78,9 +78,7 @@ public final class QueryOffsetsHandler implements RequestHandler {
         @Override
         public void completed(long revision, long[] offsets, long[] movedSeconds, int resets) {
             exchange.succeed(
-                    AnswerHeader.read(revision, stale)
-                            .toFields()
-                            .with(QueryOffsetsResponseBody.RESETS_FIELD, Integer.toString(resets)),
+                    AnswerHeader.read(revision, stale).toFields().with(FieldName.RESETS, Integer.toString(resets)),
                     QueryOffsetsResponseBody.of(offsets, movedSeconds).encode());
         }
 
