@@ -231,15 +231,24 @@ class QueueTargetsTest {
     }
 
     @Test
-    void aNewGroupLearnsOfAMisspeltTopicAndOfADetachedBroker() {
+    void aNewGroupLearnsOfAMisspeltTopic() {
         claimed(broker.address().toString(), true);
         CommandRun result = node.run("offsets reset --group fresh --topic ordres --to-latest");
         assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(result.err()).contains("no attached broker has any such queue");
+    }
 
-        claimed(broker.address().toString(), false);
-        assertThat(node.run("offsets reset --group fresh --topic orders --to-latest")
-                        .err())
-                .contains("broker-b is detached and left out");
+    @Test
+    void aNewGroupIsNotResetOnOnlyTheBrokersThatAreAttached() {
+        node.lists(
+                new Broker("broker-b", false, true, broker.address().toString(), 1, false, 41, 0, 0, 0),
+                new Broker("broker-c", false, false, "127.0.0.1:1", 1, false, 42, 0, 0, 0));
+        String reset = "offsets reset --group fresh --topic orders --to-earliest --execute";
+        CommandRun result = node.run(reset);
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(result.err()).contains("broker-c is detached", "--broker NAME");
+        assertThat(node.offset("broker-b", "orders", "fresh", 0)).isNull();
+        assertThat(node.run(reset + " --broker broker-b").exitCode()).isZero();
     }
 }

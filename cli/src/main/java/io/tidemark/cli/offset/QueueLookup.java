@@ -100,16 +100,10 @@ final class QueueLookup {
         List<BrokerStatus> asked =
                 choice.broker().isPresent() ? List.of(attached(choice.broker().get())) : brokers.brokers();
         for (BrokerStatus broker : asked) {
-            if (!broker.attached()) {
-                terminal.say("Warning: " + broker.name() + " is detached and left out. If it has " + topic
-                        + ", run the command again with --broker " + broker.name() + " once it is attached.");
-                continue;
-            }
-            String row = RowKey.of(
-                    broker.defaultBroker() ? "" : broker.name(),
-                    topic,
-                    choice.group().orElseThrow());
-            try (BrokerQueues connection = open(broker)) {
+            String name = broker.defaultBroker() ? "" : broker.name();
+            String row = RowKey.of(name, topic, choice.group().orElseThrow());
+            // A detached broker may have the topic too, and the group would start there at another offset.
+            try (BrokerQueues connection = open(attached(name))) {
                 resolveRow(connection, row, Set.of(), choice);
             } catch (TidemarkException e) {
                 throw lookupFailed(broker, e);
