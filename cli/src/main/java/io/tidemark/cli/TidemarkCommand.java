@@ -38,7 +38,7 @@ import picocli.CommandLine.Command;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:success",
-            "1:rejected or failed; nothing was changed, unless the message reports partial progress",
+            "1:rejected or failed; nothing was changed, unless the message reports partial progress or a lost reset",
             "2:invalid command line",
             "3:unavailable: no node, no leader, or busy; nothing was changed",
             "4:outcome unknown: it may or may not have happened",

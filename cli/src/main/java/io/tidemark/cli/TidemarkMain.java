@@ -1,15 +1,20 @@
 package io.tidemark.cli;
 
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.exit.FileFailure;
 import io.tidemark.cli.output.PipeOutput;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 /** The entry point of {@code scripts/tidemark}. */
 public final class TidemarkMain {
@@ -51,6 +56,17 @@ public final class TidemarkMain {
 
     /** Runs one command and returns its exit code. */
     public static int run(Terminal terminal, String... arguments) {
-        return TidemarkCommand.commandLine(terminal, arguments).execute(arguments);
+        CommandLine root = TidemarkCommand.commandLine(terminal, arguments);
+        int exitCode = root.execute(arguments);
+        ParseResult parsed = root.getParseResult();
+        while (parsed != null && parsed.hasSubcommand()) {
+            parsed = parsed.subcommand();
+        }
+        try {
+            return parsed == null ? exitCode : PlanOptions.finish(parsed.commandSpec(), terminal, exitCode);
+        } catch (IOException e) {
+            terminal.say(FileFailure.describe(e));
+            return ExitCode.FAILED;
+        }
     }
 }

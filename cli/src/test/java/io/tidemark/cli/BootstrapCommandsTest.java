@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.cli.exit.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code restore} and {@code recover}, as far as they know nothing of a node's files. */
@@ -112,5 +113,12 @@ class BootstrapCommandsTest {
 
         assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(rejected.err()).contains(entry + " does not count", "[h2:1, h3:1]", "Nothing was changed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"empty, applied", "used, failed"})
+    void aScriptGetsTheOutcome(String directory, String outcome) {
+        assertThat(run("restore b.json --execute -o json --config " + directory).outcomes())
+                .containsExactly("null " + outcome);
     }
 }

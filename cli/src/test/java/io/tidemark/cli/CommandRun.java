@@ -1,5 +1,7 @@
 package io.tidemark.cli;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.cli.output.Terminal;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,5 +29,18 @@ record CommandRun(int exitCode, String out, String err) {
     /** The lines that were printed, with one space for several. */
     List<String> rows() {
         return out.lines().map(line -> line.strip().replaceAll(" +", " ")).toList();
+    }
+
+    /** The revision and the outcome of each object in JSON output, such as {@code 101 applied}. */
+    List<String> outcomes() {
+        try {
+            return new JsonMapper()
+                    .readTree(out)
+                    .valueStream()
+                    .map(row -> row.path("revision") + " " + row.path("outcome").asText())
+                    .toList();
+        } catch (JsonProcessingException e) {
+            throw new AssertionError(out + err, e);
+        }
     }
 }

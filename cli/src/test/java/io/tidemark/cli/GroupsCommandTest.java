@@ -73,12 +73,21 @@ class GroupsCommandTest {
         assertThat(node.table()).hasSize(1);
     }
 
-    @Test
-    void deleteOfAnUnknownGroupChangesNothing() {
-        CommandRun result = command("delete nobody --execute");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "groups delete biling",
+                "groups delete biling --execute",
+                "offsets delete -g biling --execute",
+                "offsets delete -g billing -t ordres --execute",
+                "offsets delete -t ordres --all-brokers --execute",
+                "offsets delete -g billing -b brokr-b --execute"
+            })
+    void aDeleteWithAMistypedNameIsNotFound(String line) {
+        CommandRun result = node.run(line);
 
-        assertThat(result.exitCode()).isZero();
-        assertThat(result.err()).contains("nothing to change");
+        assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(result.err()).contains("there is no such position");
         assertThat(node.requests(RequestCode.DELETE_OFFSETS)).isZero();
     }
 

@@ -70,6 +70,16 @@ class MemberCommandTest {
         assertThat(leader.changes()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"member promote n2", "leader transfer n2"})
+    void aScriptGetsTheOutcome(String command) {
+        leader.steps.add(step(true, "done."));
+
+        assertThat(run(command + " --execute -o json --server " + leader.address())
+                        .outcomes())
+                .containsExactly("null applied", "null applied");
+    }
+
     @Test
     void replaceRunsToCompletionAndPrintsEachStepOnce() {
         leader.steps.add(step(false, "n2 is a learner now. Start the node now."));

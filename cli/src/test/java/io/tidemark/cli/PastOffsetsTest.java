@@ -201,7 +201,7 @@ class PastOffsetsTest {
         String cause = "the topic orders was deleted on broker-b at 2026-01-01T00:01:00Z (revision 60)";
 
         assertThat(node.run(reset + " --broker broker-b").exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(node.run(reset).err()).contains("Rejected: " + cause);
+        assertThat(node.run(reset).err()).contains("Left out: " + cause);
         assertThat(node.table().values()).containsExactlyInAnyOrder(10L, 200L, 300L);
         assertThat(node.run("offsets get --group billing --as-of " + point).err())
                 .contains("Warning: " + cause);

@@ -3,6 +3,7 @@ package io.tidemark.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.client.ScriptedNode;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.ExtFields;
@@ -140,7 +141,10 @@ class ResetPickupTest {
     void namesTheConsumerThatLostAReset(String command) {
         reports(read -> queue("lost", "cause", "reset-lost"));
 
-        assertThat(run(command))
+        CommandRun result = node.run(command);
+
+        assertThat(result.exitCode()).isEqualTo(command.equals(RESET) ? ExitCode.FAILED : ExitCode.DONE);
+        assertThat(result.err())
                 .containsOnlyOnce(LOST)
                 .contains("the consumer app\\n1 at host:5 ignored it", "Stop the group's consumers")
                 .doesNotContain(FOLLOWED, WAITING);
@@ -192,6 +196,24 @@ class ResetPickupTest {
         reports(read -> queue("followed"));
 
         assertThat(run(RESET)).contains(WAITING + " for broker-b").doesNotContain(FOLLOWED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        RESET + ", followed, followed, 0",
+        RESET + ", waiting, waiting, 0",
+        RESET + ", lost, lost, 1",
+        RESET + ", of-a-later-release, of-a-later-release, 0",
+        RESET + ", '', unreported, 0",
+        "offsets set -g billing -t orders -q 0 --offset 6 --execute, lost, lost, 1",
+        "groups clone model billing --execute, lost, lost, 1"
+    })
+    void aScriptGetsTheStateAsTheOutcome(String command, String state, String outcome, int exitCode) {
+        reports(read -> queue(state, "consumers", 0));
+        CommandRun result = node.run(command + " -o json");
+
+        assertThat(result.outcomes()).containsExactly("101 " + outcome);
+        assertThat(result.exitCode()).isEqualTo(exitCode);
     }
 
     @Test

@@ -205,7 +205,7 @@ class UndoCommandTest {
         List<Event> later = List.of(event(60, "REWIND", List.of(change(0, 10, -1))));
         node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(later, TIME, true, "").encode());
 
-        assertThat(node.run("undo 52 --execute").err()).contains("Rejected: the topic orders was deleted");
+        assertThat(node.run("undo 52 --execute").err()).contains("Left out: the topic orders was deleted");
         assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
     }
 
@@ -216,5 +216,12 @@ class UndoCommandTest {
 
         node.fail(RequestCode.READ_OPERATION, 0, ErrorKind.NOT_FOUND);
         assertThat(node.run("undo 50").err()).contains("ordinary commit").doesNotContain("gap");
+    }
+
+    @Test
+    void aScriptGetsTheRevisionOfTheUndo() {
+        recordedInTwoBatches(true);
+
+        assertThat(node.run("undo 52 --execute -o json").outcomes()).hasSize(4).containsOnly("101 applied");
     }
 }

@@ -79,6 +79,7 @@ final class BookmarksCreateCommand implements Callable<Integer> {
             }
             if (plans.approves(terminal)) {
                 ChangeAnswer response = client.bookmarks().create(name, group, reason.text());
+                plans.result().applied(response.revision());
                 terminal.say("Bookmarked the offsets of " + group.orElse("all groups") + " at revision "
                         + response.revision() + ".");
                 terminal.say("To return to these offsets: " + command("offsets", "reset", "--to-bookmark", name));

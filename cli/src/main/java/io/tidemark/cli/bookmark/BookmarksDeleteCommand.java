@@ -65,6 +65,7 @@ final class BookmarksDeleteCommand implements Callable<Integer> {
             terminal.say("Deleting a bookmark cannot be undone.");
             if (plans.approves(terminal)) {
                 ChangeAnswer response = client.bookmarks().delete(name, group, reason.text());
+                plans.result().applied(response.revision());
                 terminal.say("Deleted the bookmark " + name + " at revision " + response.revision() + ".");
             }
         }

@@ -76,7 +76,7 @@ final class BrokersForgetCommand implements Callable<Integer> {
             showPlan(claimed.orElseThrow(
                     () -> notFound(" --delete-positions removes the positions of a broker without a claim.")));
             if (plans.approves(terminal)) {
-                forget(client);
+                plans.result().applied(forget(client));
             }
         }
         return ExitCode.DONE;
@@ -91,7 +91,7 @@ final class BrokersForgetCommand implements Callable<Integer> {
     private void forgetWithPositions(TidemarkClient client, Optional<BrokerStatus> claimed)
             throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         Optional<String> broker = servers.brokerInPositions(Optional.of(name));
-        Deletion deletion = new Deletion(client, terminal, servers);
+        Deletion deletion = new Deletion(client, terminal, servers, plans);
         ChangePlan plan = deletion.plan(new PositionChoice(Optional.empty(), Optional.empty(), broker, Set.of()));
         if (plan.isEmpty() && claimed.isEmpty()) {
             throw notFound("");
@@ -112,7 +112,10 @@ final class BrokersForgetCommand implements Callable<Integer> {
             // The claim goes first: it would pass the deletions on to a returning master, or reject them if it
             // observes.
             if (claimed.isPresent()) {
-                forget(client);
+                long revision = forget(client);
+                if (plan.isEmpty()) {
+                    plans.result().applied(revision);
+                }
             }
             deletion.deleteGroups(plan, broker.orElseThrow(), reason, undo);
             if (client.listBrokers().supported()) {
@@ -122,13 +125,15 @@ final class BrokersForgetCommand implements Callable<Integer> {
         }
     }
 
-    private void forget(TidemarkClient client) throws TidemarkException {
+    /** Returns the revision. */
+    private long forget(TidemarkClient client) throws TidemarkException {
         ChangeAnswer response = client.operation(reason.text()).forgetBroker(name);
         terminal.say(
                 response.changed() == 0
                         ? name + " was already forgotten."
                         : "Forgot " + name + " at revision " + response.revision() + ".");
         retireIfGone(client);
+        return response.revision();
     }
 
     /** Otherwise the other brokers would report this one as not covered, which raises an alert. */

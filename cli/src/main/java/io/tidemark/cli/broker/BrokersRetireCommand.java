@@ -59,6 +59,7 @@ final class BrokersRetireCommand implements Callable<Integer> {
                 terminal.say(name + " has no plug-in. Once retired, it is listed again only if it gets one.");
                 if (plans.approves(terminal)) {
                     client.operation(reason.text()).retireBrokerMembers(name);
+                    plans.result().applied();
                     terminal.say("Retired " + name + ".");
                 }
                 return ExitCode.DONE;
@@ -74,6 +75,7 @@ final class BrokersRetireCommand implements Callable<Integer> {
             // Also sent for an empty plan, because another node may have missed an earlier request.
             if (plans.approves(terminal)) {
                 client.operation(reason.text()).retireBrokerMembers(name);
+                plans.result().applied();
                 terminal.say("Retired " + ChangePlan.count(left.size(), "replica") + " of " + name + ".");
             }
         }

@@ -96,6 +96,7 @@ final class ClusterFormCommand implements Callable<Integer> {
             terminal.say("The cluster exists. Nothing was changed.");
             return ExitCode.DONE;
         }
+        plans.result().applied();
         Optional<NodeStatusBody> leader = servers.clusterStatus().leader();
         while (leader.isEmpty()) {
             pause(start, "the cluster exists, but has elected no leader");

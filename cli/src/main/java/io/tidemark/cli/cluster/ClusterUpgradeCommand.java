@@ -70,7 +70,11 @@ final class ClusterUpgradeCommand implements Callable<Integer> {
         StepAnswer response = servers.askLeader(
                 connection -> connection.withReason(reason.text()).upgradeCluster());
         terminal.say(response.remark());
-        return response.done() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
+        if (!response.done()) {
+            return ExitCode.UNAVAILABLE;
+        }
+        plans.result().applied();
+        return ExitCode.DONE;
     }
 
     private void print(FormatLevelsBody levels) throws IOException {

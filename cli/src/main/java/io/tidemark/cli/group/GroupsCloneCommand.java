@@ -112,10 +112,11 @@ final class GroupsCloneCommand implements Callable<Integer> {
             if (plans.approves(terminal, plan, brokers)) {
                 ChangeAnswer response = operation.cloneGroup(
                         new GroupClone(source, destination, topic, chosenBroker, broker.isEmpty()));
+                plans.result().applied(response.revision());
                 terminal.say("Set " + ChangePlan.count(response.changed(), "position") + " at revision "
                         + response.revision() + ".");
                 undo.print(response.revision());
-                ResetPickup.await(client, terminal, servers, brokers, replaced);
+                plans.result().awaited(ResetPickup.await(client, terminal, servers, brokers, replaced));
             }
         }
         return ExitCode.DONE;

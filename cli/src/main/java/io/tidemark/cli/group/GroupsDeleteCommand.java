@@ -53,7 +53,8 @@ final class GroupsDeleteCommand implements Callable<Integer> {
 
     @Option(
             names = "--even-if-empty",
-            description = "Delete a group that has no positions, to remove the claims that Java clients have on it.")
+            description =
+                    "Succeed also if the group has no positions, and remove the claims that Java clients have on it.")
     private boolean evenIfEmpty;
 
     @Mixin
@@ -73,12 +74,11 @@ final class GroupsDeleteCommand implements Callable<Integer> {
                     spec.commandLine(), "expected either GROUP, or --match or --idle to select groups");
         }
         try (TidemarkClient client = servers.client()) {
-            Deletion deletion = new Deletion(client, terminal, servers);
+            Deletion deletion = new Deletion(client, terminal, servers, plans);
             if (name != null) {
-                deletion.carryOut(
-                        OffsetSelection.ofGroup(name).onAllBrokers(), plans, operations.start(client), evenIfEmpty);
+                deletion.carryOut(OffsetSelection.ofGroup(name).onAllBrokers(), operations.start(client), evenIfEmpty);
             } else {
-                deletion.carryOut(selection.toDelete(client, terminal), plans, operations.start(client));
+                deletion.carryOut(selection.toDelete(client, terminal), operations.start(client));
             }
         }
         return ExitCode.DONE;

@@ -103,10 +103,10 @@ public final class DeletedTopics {
      *
      * @throws CommandFailedException if all targets are in deleted topics
      */
-    public <T> List<T> reject(List<T> targets, Function<T, PositionKey> key) throws CommandFailedException {
+    public <T> List<T> leaveOut(List<T> targets, Function<T, PositionKey> key) throws CommandFailedException {
         causes(targets, key)
                 .forEach(cause ->
-                        terminal.say("Rejected: " + cause + " Reset that topic with --to-earliest or --to-datetime."));
+                        terminal.say("Left out: " + cause + " Reset that topic with --to-earliest or --to-datetime."));
         List<T> kept = targets.stream()
                 .filter(target -> !deletions.containsKey(Topic.of(key.apply(target))))
                 .toList();

@@ -96,7 +96,7 @@ public final class UndoCommand implements Callable<Integer> {
                     .toList());
             HistoryEvent first = operation.items().get(0);
             List<PlannedMove> inverse = DeletedTopics.since(client.history(), terminal, first.time(), first.revision())
-                    .reject(undo.inverse(), PlannedMove::key);
+                    .leaveOut(undo.inverse(), PlannedMove::key);
             List<PlannedMove> moves = new PresentOffsets(client, terminal).fromPresent(inverse);
             ChangePlan plan = ChangePlan.of(moves.stream()
                     .filter(move -> !skipMoved || !undo.movedSince(move))
@@ -213,6 +213,7 @@ public final class UndoCommand implements Callable<Integer> {
                 last = operation
                         .restore(revision, PlanCheck.written(batch), PlanCheck.removed(batch))
                         .revision();
+                plans.result().applied(batch.stream().map(PlannedMove::key), last);
                 done += batch.size();
                 progress.advance(batch.size());
             }
@@ -228,6 +229,6 @@ public final class UndoCommand implements Callable<Integer> {
             brokers.reportHold(terminal);
         }
         advice.print(last);
-        ResetPickup.await(client, terminal, servers, brokers, plan);
+        plans.result().awaited(ResetPickup.await(client, terminal, servers, brokers, plan));
     }
 }

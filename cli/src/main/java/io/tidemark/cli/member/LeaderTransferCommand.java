@@ -47,7 +47,10 @@ final class LeaderTransferCommand implements Callable<Integer> {
             StepAnswer response = servers.askLeader(
                     connection -> connection.withReason(reason.text()).transferLeadership(node));
             terminal.say(response.remark().isEmpty() ? "The leader is transferring leadership." : response.remark());
-            return response.done() ? ExitCode.DONE : ExitCode.FAILED;
+            if (!response.done()) {
+                return ExitCode.FAILED;
+            }
+            plans.result().applied();
         }
         return ExitCode.DONE;
     }

@@ -71,6 +71,7 @@ final class MemberSteps {
             }
             Thread.sleep(PAUSE.toMillis());
         }
+        plans.result().applied();
         return ExitCode.DONE;
     }
 

@@ -79,6 +79,7 @@ final class BootstrapSteps {
             String nothing = plan.finished() ? "Nothing else" : "Nothing";
             if (plans.admits(terminal, objection, nothing) && plans.approves(terminal)) {
                 String clusterId = bootstrap.carryOut(reason.text());
+                plans.result().applied();
                 terminal.say("Bootstrapped cluster " + clusterId + " with "
                         + ChangePlan.count(plan.positions(), "position") + " and verified the table hash "
                         + plan.tableHash() + ".");

@@ -67,7 +67,7 @@ final class OffsetsDeleteCommand implements Callable<Integer> {
                             ExitCode.NOT_FOUND, "the default broker has no matching position. Nothing was deleted.");
                 }
             }
-            new Deletion(client, terminal, servers).carryOut(selection, plans, operations.start(client), false);
+            new Deletion(client, terminal, servers, plans).carryOut(selection, operations.start(client), false);
         }
         return ExitCode.DONE;
     }

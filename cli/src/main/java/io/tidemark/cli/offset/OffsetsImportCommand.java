@@ -218,8 +218,8 @@ final class OffsetsImportCommand implements Callable<Integer> {
         ChangePlan rest = ChangePlan.of(plan.moves().stream()
                 .filter(move -> !waiting.contains(move.key()))
                 .toList());
-        BatchedCommits.Result result =
-                new BatchedCommits(client, terminal, operation, undo, reset).commit(rest.moves(), brokers);
+        BatchedCommits.Result result = new BatchedCommits(client, terminal, operation, undo, reset, plans.result())
+                .commit(rest.moves(), brokers);
         if (result.committed() > 0) {
             terminal.say("Committed " + ChangePlan.count(result.committed(), "position")
                     + ", the last of them at revision " + result.revision() + ".");
@@ -227,7 +227,7 @@ final class OffsetsImportCommand implements Callable<Integer> {
                 brokers.reportHold(terminal);
             }
             undo.print(result.revision());
-            ResetPickup.await(client, terminal, servers, brokers, rest);
+            plans.result().awaited(ResetPickup.await(client, terminal, servers, brokers, rest));
         }
         if (result.overtaken() > 0) {
             terminal.say("Skipped " + ChangePlan.count(result.overtaken(), "position")

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
             "Moves a group's positions and holds them there.",
             "The reset is atomic. A position is held until a consumer reads it: until then, commits to "
                     + "it are rejected, so a running consumer cannot undo the reset. A broker that is attached through the broker"
-                    + " plug-in passes the reset on to running consumers. The command waits up to 7 s, and says whether the reset was followed, is waiting or was lost."
+                    + " plug-in passes the reset on to running consumers. The command waits up to 7 s, and says whether the reset was followed, is waiting or was lost, which is a failure."
                     + " The consumers of other brokers need a restart."
                     + " Moves all queues of a topic, or only those in --queue; --all-topics covers all topics. --match and --idle select several groups instead of --group.",
             "Without --broker, --to-offset and --shift apply to the default broker, or else to the brokers that have a"
@@ -156,10 +156,11 @@ final class OffsetsResetCommand implements Callable<Integer> {
                     && plans.admits(terminal, objection, "Nothing")
                     && plans.approves(terminal)) {
                 long revision = reset(client, operation, plan, brokers, undo);
+                plans.result().applied(revision);
                 terminal.say("Reset at revision " + revision + ".");
                 brokers.reportHold(terminal);
                 undo.print(revision);
-                ResetPickup.await(client, terminal, servers, brokers, plan);
+                plans.result().awaited(ResetPickup.await(client, terminal, servers, brokers, plan));
             }
         }
         return ExitCode.DONE;
@@ -171,7 +172,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
             throws TidemarkException, CommandFailedException, InterruptedException {
         List<PlannedMove> moves = plan.moves();
         return hasSeveralGroups() && Batches.next(moves, 0, moves.size()).size() < moves.size()
-                ? new BatchedCommits(client, terminal, operation, undo, true)
+                ? new BatchedCommits(client, terminal, operation, undo, true, plans.result())
                         .overwrite(moves, brokers)
                         .revision()
                 : operation.reset(plan.wanted()).revision();

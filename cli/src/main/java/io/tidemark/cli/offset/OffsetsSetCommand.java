@@ -93,9 +93,10 @@ final class OffsetsSetCommand implements Callable<Integer> {
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
             if (plans.approves(terminal, plan.within(bounds), brokers)) {
                 long revision = operation.set(plan.wanted());
+                plans.result().applied(revision);
                 terminal.say("Committed at revision " + revision + ".");
                 undo.print(revision);
-                ResetPickup.await(client, terminal, servers, brokers, plan);
+                plans.result().awaited(ResetPickup.await(client, terminal, servers, brokers, plan));
             }
         }
         return ExitCode.DONE;

@@ -110,7 +110,7 @@ final class ResetMoves {
             terminal.say("Left out, because no offset is recorded for that point: "
                     + ChangePlan.count(left.size(), "position") + " (" + ChangePlan.names(left, LEFT_NAMED_MAX) + ").");
         }
-        return present.movesTo(deleted.reject(saved, Position::key));
+        return present.movesTo(deleted.leaveOut(saved, Position::key));
     }
 
     private List<PlannedMove> inQueues(QueueTarget inQueue, BrokerAccess access)

@@ -36,10 +36,17 @@ public final class BatchedCommits {
     private final Operation operation;
     private final UndoAdvice undo;
     private final boolean reset;
+    private final ChangeResult result;
 
     /** @param reset whether each batch is a reset, which overrides held positions and holds what it writes */
     public BatchedCommits(
-            TidemarkClient client, Terminal terminal, Operation operation, UndoAdvice undo, boolean reset) {
+            TidemarkClient client,
+            Terminal terminal,
+            Operation operation,
+            UndoAdvice undo,
+            boolean reset,
+            ChangeResult result) {
+        this.result = result;
         this.operation = operation;
         this.undo = undo;
         this.reset = reset;
@@ -113,6 +120,7 @@ public final class BatchedCommits {
                 try {
                     if (!wanted.isEmpty()) {
                         revision = reset ? operation.reset(wanted).revision() : operation.importPositions(wanted);
+                        result.applied(wanted.stream().map(Position::key), revision);
                     }
                     committed += wanted.size();
                     positionsMax = Math.min(Batches.POSITIONS_MAX, 2 * positionsMax);

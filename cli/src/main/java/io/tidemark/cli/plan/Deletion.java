@@ -16,12 +16,14 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Deletes positions by group or topic. The plan shows the current matches; the leader deletes those that match when it
@@ -32,8 +34,10 @@ public final class Deletion {
     private final TidemarkClient client;
     private final Terminal terminal;
     private final Servers servers;
+    private final PlanOptions plans;
 
-    public Deletion(TidemarkClient client, Terminal terminal, Servers servers) {
+    public Deletion(TidemarkClient client, Terminal terminal, Servers servers, PlanOptions plans) {
+        this.plans = plans;
         this.servers = servers;
         this.client = client;
         this.terminal = terminal;
@@ -44,7 +48,7 @@ public final class Deletion {
      *
      * @param evenIfEmpty whether to send the request although no position matches, which removes a whole group's claims
      */
-    public void carryOut(OffsetSelection selection, PlanOptions plans, Operation operation, boolean evenIfEmpty)
+    public void carryOut(OffsetSelection selection, Operation operation, boolean evenIfEmpty)
             throws TidemarkException, CommandFailedException, IOException {
         Optional<String> broker = selection.allBrokers() ? Optional.empty() : selection.broker();
         PositionChoice choice = new PositionChoice(selection.group(), selection.topic(), broker, Set.of());
@@ -55,12 +59,19 @@ public final class Deletion {
         if (plan.isEmpty() && selection.group().isPresent()) {
             GroupSuggestion.offer(client, terminal, selection.group().get(), selection.topic());
         }
-        boolean onlyClaims = evenIfEmpty && plan.isEmpty();
+        if (plan.isEmpty() && !evenIfEmpty) {
+            throw new CommandFailedException(
+                    ExitCode.NOT_FOUND,
+                    "there is no such position, so nothing was deleted. 'tidemark groups list' shows the groups, and"
+                            + " 'tidemark groups describe' a group's topics and brokers.");
+        }
+        boolean onlyClaims = plan.isEmpty();
         if (onlyClaims) {
             terminal.say("The group has no positions. The deletion removes its claims, if it has any.");
         }
         if (onlyClaims ? plans.approves(terminal) : plans.approves(terminal, plan, brokers)) {
             ChangeAnswer response = operation.delete(selection);
+            plans.result().applied(response.revision());
             terminal.say("Deleted " + ChangePlan.count(response.changed(), "position") + " at revision "
                     + response.revision() + ".");
             undo.print(response.revision());
@@ -68,7 +79,7 @@ public final class Deletion {
     }
 
     /** Prints the positions of several groups, and deletes them as one operation if {@code --execute} was given. */
-    public void carryOut(Set<String> groups, PlanOptions plans, Operation operation)
+    public void carryOut(Set<String> groups, Operation operation)
             throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         ChangePlan plan = plan(new PositionChoice(
                 Optional.empty(), Optional.empty(), Optional.empty(), Set.of(), Optional.of(groups)));
@@ -108,16 +119,17 @@ public final class Deletion {
             Operation operation,
             UndoAdvice undo)
             throws CommandFailedException, InterruptedException {
-        Map<String, PositionKey> anyByGroup = new TreeMap<>();
-        plan.moves().forEach(move -> anyByGroup.put(RowKey.group(move.key().row()), move.key()));
+        Map<String, List<PositionKey>> byGroup = plan.moves().stream()
+                .map(PlannedMove::key)
+                .collect(Collectors.groupingBy(key -> RowKey.group(key.row()), TreeMap::new, Collectors.toList()));
         long deleted = 0;
         long recorded = 0;
         long awaited = 0;
         long revision = 0;
         try (Progress progress = new Progress(terminal, "deleting", plan.moves().size())) {
-            for (Map.Entry<String, PositionKey> group : anyByGroup.entrySet()) {
+            for (Map.Entry<String, List<PositionKey>> group : byGroup.entrySet()) {
                 if (deleted - recorded >= BatchedCommits.UNRECORDED_POSITIONS_MAX) {
-                    undo.awaitRecorded(group.getValue());
+                    undo.awaitRecorded(group.getValue().get(0));
                     recorded = deleted;
                 }
                 if (!attached.isEmpty() && deleted - awaited >= BrokerBacklog.BATCH_POSITIONS_MAX) {
@@ -125,6 +137,7 @@ public final class Deletion {
                     awaited = deleted;
                 }
                 ChangeAnswer response = operation.delete(scope.apply(OffsetSelection.ofGroup(group.getKey())));
+                plans.result().applied(group.getValue().stream(), response.revision());
                 deleted += response.changed();
                 revision = response.changed() > 0 ? response.revision() : revision;
                 progress.advance(response.changed());

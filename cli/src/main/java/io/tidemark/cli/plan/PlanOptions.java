@@ -2,6 +2,7 @@ package io.tidemark.cli.plan;
 
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
@@ -35,6 +36,8 @@ public final class PlanOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
+    private final ChangeResult result = new ChangeResult();
+
     private boolean execute;
     private boolean dryRun;
 
@@ -43,6 +46,9 @@ public final class PlanOptions {
             description = "Apply the change. Without this option, only the plan is shown (dry run).")
     void setExecute(boolean given) {
         execute = given;
+        if (given) {
+            output.redirectJson(result::deferring);
+        }
         requireOneMode();
     }
 
@@ -132,24 +138,50 @@ public final class PlanOptions {
         return output;
     }
 
+    /** Returns where the command records what has become of its change. */
+    public ChangeResult result() {
+        return result;
+    }
+
+    /** Completes the output of a command that has ended, also by a failure, and returns its final exit code. */
+    public static int finish(CommandSpec command, Terminal terminal, int exitCode) throws IOException {
+        if (command.userObject() instanceof PlanOptions plans) {
+            return plans.result.finish(terminal, plans.output.format() == OutputFormat.json, exitCode);
+        }
+        int code = exitCode;
+        for (CommandSpec mixin : command.mixins().values()) {
+            code = finish(mixin, terminal, code);
+        }
+        return code;
+    }
+
     private void print(Terminal terminal, List<PlannedMove> moves, List<Column> more) throws IOException {
         List<String> columns =
                 Stream.concat(COLUMNS.stream(), more.stream().map(Column::name)).toList();
+        if (execute && output.format() == OutputFormat.json) {
+            // The cells of a large import would not fit into the heap all at once.
+            result.defer(columns, moves.stream().map(move -> new ChangeResult.Row(move.key(), cells(move, more))));
+            return;
+        }
         try (RowPrinter rows = output.rows(terminal, columns)) {
             for (PlannedMove move : moves) {
-                String row = move.key().row();
-                List<@Nullable Object> cells = new ArrayList<>(Arrays.<@Nullable Object>asList(
-                        RowKey.broker(row),
-                        RowKey.topic(row),
-                        RowKey.group(row),
-                        move.key().queueId(),
-                        move.from(),
-                        move.to(),
-                        move.difference(),
-                        move.isBackwards()));
-                more.forEach(column -> cells.add(column.cell().apply(move)));
-                rows.row(cells.toArray());
+                rows.row(cells(move, more).toArray());
             }
         }
+    }
+
+    private static List<@Nullable Object> cells(PlannedMove move, List<Column> more) {
+        String row = move.key().row();
+        List<@Nullable Object> cells = new ArrayList<>(Arrays.<@Nullable Object>asList(
+                RowKey.broker(row),
+                RowKey.topic(row),
+                RowKey.group(row),
+                move.key().queueId(),
+                move.from(),
+                move.to(),
+                move.difference(),
+                move.isBackwards()));
+        more.forEach(column -> cells.add(column.cell().apply(move)));
+        return cells;
     }
 }
