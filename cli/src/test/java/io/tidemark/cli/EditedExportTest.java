@@ -128,11 +128,13 @@ class EditedExportTest {
         "broker-b, orders, true, true, TRUE",
         "broker-b, orders, 1-2, 1-2, 2-Jan",
         "broker-b, orders, mar1, mar1, Mar-01",
+        "broker-b, orders, shipping, shipping, Shipping",
+        "broker-b, invoices, billing, invoices, invoices.",
         "broker-b, 0042, billing, 0042, 42",
         "1.10, orders, billing, 1.10, 1.1"
     })
-    void aNameThatASpreadsheetHasConvertedIsRejected(
-            String broker, String topic, String group, String name, String converted) throws IOException {
+    void aChangedNameIsRejected(String broker, String topic, String group, String name, String converted)
+            throws IOException {
         node.with(broker, topic, group, 3, 5_555);
         exportAndAge("csv");
         edit(text -> text.replace(name + ",", converted + ",").replace(",5555,", ",6000,"));
@@ -155,10 +157,10 @@ class EditedExportTest {
     }
 
     @Test
-    void aNumberIsAValidNameAndOtherNamesMayBeEdited() throws IOException {
+    void aLineWithoutItsCheckMayHaveAnyName() throws IOException {
         node.with("broker-c", "orders", "007", 3, 5_555);
         exportAndAge("csv");
-        edit(text -> text.replace("broker-c", "broker-d") + "broker-c,orders,7,3,1,\n");
+        edit(text -> text.replaceFirst("broker-c(.*,)x.*", "broker-d$1") + "broker-c,orders,7,3,1,\n");
 
         assertThat(importFile("").exitCode()).isZero();
         assertThat(node.offset("broker-d", "orders", "007", 3)).isEqualTo(5_555);

@@ -126,7 +126,7 @@ class OffsetFilesTest {
         command("export " + file + " --group audit");
 
         assertThat(Files.readString(file))
-                .matches("broker,topic,group,queueId,offset,exportCheck\n,orders,audit,0,1,x[0-9a-f]{12}\n");
+                .matches("broker,topic,group,queueId,offset,exportCheck\n,orders,audit,0,1,x[0-9a-f]{16}\n");
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.tidemark.cli.file;
 
 import io.tidemark.core.file.Excerpt;
 import io.tidemark.core.offset.Position;
-import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.offset.TableHash;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -18,8 +17,11 @@ final class ExportChecks implements Baseline {
     /** 48 bits, which JSON tools keep exactly. */
     private static final int DIGITS = 12;
 
+    /** A CSV cell also has a checksum of the names alone, which shows a changed name even beside an edited offset. */
+    private static final int NAME_DIGITS = 4;
+
     /** The letter keeps spreadsheets from reading a cell as a number. */
-    private static final Pattern CELL = Pattern.compile("[xX][0-9a-fA-F]{" + DIGITS + "}([0-9a-fA-F]{4})?");
+    private static final Pattern CELL = Pattern.compile("[xX][0-9a-fA-F]{" + (DIGITS + NAME_DIGITS) + "}");
 
     private final long[] sorted;
 
@@ -43,15 +45,8 @@ final class ExportChecks implements Baseline {
         return 'x' + HexFormat.of().toHexDigits(check, DIGITS) + namesCheck(row);
     }
 
-    /** Covers only the names that a spreadsheet may convert, so that an operator may still edit the others. Is "" if there are none. */
     private static String namesCheck(String row) {
-        String names =
-                ifValue(RowKey.broker(row)) + '@' + ifValue(RowKey.topic(row)) + '@' + ifValue(RowKey.group(row));
-        return names.equals("@@") ? "" : HexFormat.of().toHexDigits(TableHash.rowHash(names), 4);
-    }
-
-    private static String ifValue(String name) {
-        return SpreadsheetNames.looksLikeValue(name) ? name : "";
+        return HexFormat.of().toHexDigits(TableHash.rowHash(row), NAME_DIGITS);
     }
 
     /**
