@@ -160,9 +160,11 @@
                                 <param>io.tidemark.broker.sync.master.Merge</param>
                                 <param>io.tidemark.broker.sync.master.MergeReport</param>
                                 <param>io.tidemark.broker.sync.master.Preload</param>
+                                <param>io.tidemark.broker.sync.port.Sender</param>
                                 <param>io.tidemark.broker.sync.reset.*</param>
                                 <param>io.tidemark.broker.sync.slave.MasterCopies</param>
                                 <param>io.tidemark.broker.sync.slave.ServedResets</param>
+                                <param>io.tidemark.broker.sync.table.EarlyRequests*</param>
                                 <param>io.tidemark.broker.sync.term.Standby</param>
                                 <param>io.tidemark.broker.survivor.*</param>
                             </targetClasses>

@@ -129,6 +129,19 @@ class ResetPickupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {RESET, DESCRIBE})
+    void saysWhatTheBrokerHasSeen(String command) {
+        Map<String, Object> replay = Map.of("state", "followed", "observation", "continued", "target", 2, "from", 9);
+        reports(read -> queue("", "reset", replay));
+        assertThat(run(command)).contains("got the messages again from offset 2, and is at 6 of 9.");
+
+        Map<String, Object> seek =
+                Map.of("state", "chosen", "observation", "sought", "target", 2, "consumerOffset", 80);
+        reports(read -> queue("", "reset", seek));
+        assertThat(run(command)).contains("chose its own offset, 80").doesNotContain(FOLLOWED, WAITING, LOST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {RESET, DESCRIBE})
     void doesNotWaitForAStoppedGroup(String command) {
         reports(read -> queue("waiting", "held", true, "consumers", 0));
 
@@ -221,7 +234,9 @@ class ResetPickupTest {
         reports(read -> queue("lost"));
 
         assertThat(node.run(DESCRIBE + " -o json").out()).contains("\"reset\":\"lost\",\"resetClient\":\"app");
-        assertThat(node.run(DESCRIBE + " -o csv").out()).contains(",filters,reset,resetClient,resetClientAddress\n");
+        assertThat(node.run(DESCRIBE + " -o csv").out())
+                .contains(
+                        ",filters,reset,resetClient,resetClientAddress,resetObservation,resetTarget,resetFrom,resetConsumerOffset\n");
     }
 
     @ParameterizedTest

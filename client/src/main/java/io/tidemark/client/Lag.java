@@ -161,7 +161,11 @@ public final class Lag {
                 List.copyOf(Objects.requireNonNullElse(at.filters(), List.of())),
                 reset.map(GroupLagBody.Reset::state),
                 reset.map(GroupLagBody.Reset::client),
-                reset.map(GroupLagBody.Reset::clientAddress));
+                reset.map(GroupLagBody.Reset::clientAddress),
+                reset.map(GroupLagBody.Reset::observation),
+                reset.map(GroupLagBody.Reset::target),
+                reset.map(GroupLagBody.Reset::from),
+                reset.map(GroupLagBody.Reset::consumerOffset));
     }
 
     private static Optional<Duration> duration(@Nullable Long millis) {

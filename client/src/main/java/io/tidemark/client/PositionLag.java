@@ -83,8 +83,9 @@ public sealed interface PositionLag permits Results.QueueLag {
     List<String> filters();
 
     /**
-     * Returns what has become of the position's latest reset: {@code waiting}, {@code followed} or {@code lost}. Newer nodes may add
-     * more. Empty if there is no recent reset, or the node or the broker's plug-in is too old to know.
+     * Returns what has become of the position's latest reset: {@code waiting}, {@code followed}, {@code lost}, {@code chosen} or
+     * {@code unknown}. Newer nodes may add more.
+     * Empty if there is no recent reset, or the node or the broker's plug-in is too old to know.
      */
     Optional<String> reset();
 
@@ -93,4 +94,16 @@ public sealed interface PositionLag permits Results.QueueLag {
 
     /** Returns that consumer's address, as the broker sees it. */
     Optional<String> resetClientAddress();
+
+    /** Returns the code of what the broker has seen of the reset, such as {@code not-pulling}. Newer nodes may add more. */
+    Optional<String> resetObservation();
+
+    /** Returns the offset to which the position was reset, if the broker has reported an observation. */
+    Optional<Long> resetTarget();
+
+    /** Returns the position's offset before a reset that a consumer has pulled from, if the broker knows it. */
+    Optional<Long> resetFrom();
+
+    /** Returns the offset of its own that the consumer has committed or chosen. */
+    Optional<Long> resetConsumerOffset();
 }

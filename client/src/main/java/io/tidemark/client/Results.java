@@ -112,7 +112,11 @@ final class Results {
             List<String> filters,
             Optional<String> reset,
             Optional<String> resetClient,
-            Optional<String> resetClientAddress)
+            Optional<String> resetClientAddress,
+            Optional<String> resetObservation,
+            Optional<Long> resetTarget,
+            Optional<Long> resetFrom,
+            Optional<Long> resetConsumerOffset)
             implements PositionLag {}
 
     record GroupPositions(

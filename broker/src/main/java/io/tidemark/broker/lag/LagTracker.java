@@ -199,6 +199,8 @@ public final class LagTracker {
         addFiltersTo(report);
         Stream.concat(lagging.stream(), withoutLag.stream())
                 .forEach(row -> row.addCausesTo(report, subscriptions(row), cause(row, now, hasProxy), now));
+        Stream.concat(lagging.stream(), withoutLag.stream())
+                .forEach(row -> row.addResetsTo(report, subscriptions(row)));
         groups.values().forEach(group -> group.addTo(report, queues, now, wall));
         lagging.forEach(row -> row.addDetailsTo(report));
         withoutLag.forEach(row -> row.addDetailsTo(report));

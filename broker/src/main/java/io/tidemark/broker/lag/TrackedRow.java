@@ -6,6 +6,7 @@ import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueClient;
 import io.tidemark.broker.wire.QueueReport;
+import io.tidemark.broker.wire.ResetSign;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -59,7 +60,7 @@ final class TrackedRow {
     /** The connection of a POP for any queue since the previous pass. */
     private volatile @Nullable Object anyQueue;
 
-    /** By queue id. */
+    /** In ascending order of queue id. */
     private Map<Integer, ResetStatus> resets = Collections.emptyMap();
 
     /** The unreadable queues that have messages but no offset of the group; null until there is one. */
@@ -117,7 +118,7 @@ final class TrackedRow {
 
     /** Sets the states of the row's resets for this pass, by queue id. */
     void setResets(Map<Integer, ResetStatus> statuses) {
-        resets = statuses;
+        resets = statuses.isEmpty() ? statuses : new TreeMap<>(statuses);
     }
 
     /** Compares the row's positions with the topic's readable queues. Returns whether any queue has lag. */
@@ -335,8 +336,8 @@ final class TrackedRow {
     void addCausesTo(QueueReport report, Subscriptions subscriptions, @Nullable QueueCause ofTopic, long now) {
         SortedMap<Integer, QueueCause> causes = new TreeMap<>();
         resets.forEach((queueId, reset) -> {
-            if (queueId < offsets.length) {
-                causes.put(queueId, cause(reset, backlogs[queueId] != null));
+            if (queueId < offsets.length && reset.sign.cause != null) {
+                causes.put(queueId, reset.sign.cause);
             }
         });
         boolean offsetsAreDue =
@@ -367,14 +368,13 @@ final class TrackedRow {
                 && (subscriptions.allCommitEveryQueue || backlog.firstMessageMillis(now) >= FIRST_OFFSET_MILLIS);
     }
 
-    /** A consumer that stays at the target of a reset is blocked only if a message waits there. */
-    private static QueueCause cause(ResetStatus reset, boolean hasLag) {
-        if (reset.kind == ResetStatus.Kind.LOST) {
-            return QueueCause.RESET_LOST;
+    void addResetsTo(QueueReport report, Subscriptions subscriptions) {
+        if (!resets.isEmpty() && report.rowResets(key, resets.size())) {
+            resets.forEach((queueId, reset) -> {
+                boolean isUnread = reset.sign == ResetSign.NO_CONSUMER && subscriptions.excludes(topic);
+                report.reset(queueId, isUnread ? ResetSign.NOT_SUBSCRIBED : reset.sign, reset.target, reset.offset);
+            });
         }
-        return reset.kind == ResetStatus.Kind.WAITING || (reset.kind == ResetStatus.Kind.UNMOVED && hasLag)
-                ? QueueCause.RESET_WAITING
-                : QueueCause.RESET_FOLLOWED;
     }
 
     void addDetailsTo(QueueReport report) {
@@ -399,7 +399,7 @@ final class TrackedRow {
 
     private @Nullable QueueClient client(int queueId) {
         ResetStatus reset = resets.get(queueId);
-        Client named = reset == null ? null : reset.client;
+        Client named = reset == null || reset.sign.cause == QueueCause.RESET_FOLLOWED ? null : reset.client;
         if (named != null) {
             return new QueueClient(Objects.toString(named.id, ""), named.link.address());
         }

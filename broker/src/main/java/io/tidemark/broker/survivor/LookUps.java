@@ -15,6 +15,9 @@ public final class LookUps {
 
         /** The highest offset that a seek may have chosen. */
         long seekMax = -1;
+
+        /** Whether a seek has validated its offset, and no pull has followed. */
+        boolean isSeeking;
     }
 
     /** Reports a request for a queue's first offset. A seek sends it, and then one for the end, to validate its offset. */
@@ -27,6 +30,7 @@ public final class LookUps {
         OfQueue queue = of(topic, queueId);
         queue.latest = offset;
         queue.seekMax = queue.followsStart ? offset : queue.seekMax;
+        queue.isSeeking |= queue.followsStart;
         queue.followsStart = false;
     }
 
@@ -34,6 +38,16 @@ public final class LookUps {
     public synchronized boolean explain(Position position, long offset) {
         OfQueue queue = queues.get(Arrays.<Object>asList(position.topic, position.queueId));
         return queue != null && (offset == queue.latest || offset <= queue.seekMax);
+    }
+
+    /** Reports a pull, and returns whether it is the first after a seek. */
+    public synchronized boolean endSeek(Position position) {
+        OfQueue queue = queues.get(Arrays.<Object>asList(position.topic, position.queueId));
+        boolean wasSeeking = queue != null && queue.isSeeking;
+        if (queue != null) {
+            queue.isSeeking = false;
+        }
+        return wasSeeking;
     }
 
     private OfQueue of(String topic, int queueId) {

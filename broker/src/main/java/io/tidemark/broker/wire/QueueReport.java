@@ -28,7 +28,7 @@ public final class QueueReport {
     private static final int FILTERED = 2;
 
     /** The nodes' limit, less the version, the flags, the counts and the frame of the details. */
-    private static final int BYTES_MAX = (4 << 20) - 18 * ByteWriter.VARINT_BYTES_MAX;
+    private static final int BYTES_MAX = (4 << 20) - 19 * ByteWriter.VARINT_BYTES_MAX;
 
     private static final int ELEMENTS_MAX = 500_000;
     private static final int QUEUE_BYTES_MAX = 21;
@@ -36,6 +36,7 @@ public final class QueueReport {
     private static final int DETAIL_BYTES_MAX = 30;
     private static final int CAUSE_BYTES_MAX = 4;
     private static final int READ_BYTES_MAX = 14;
+    private static final int RESET_BYTES_MAX = 24;
     private static final int FILTERS_MAX = 4;
     private static final int FILTER_LENGTH_MAX = 255;
     private static final int CLIENT_BYTES_MAX = 2 * (2 + 3 * QueueClient.LENGTH_MAX);
@@ -53,8 +54,9 @@ public final class QueueReport {
     private final Section filters = new Section();
     private final Section turns = new Section();
     private final Section workers = new Section();
+    private final Section resets = new Section();
     private final List<Section> details =
-            Arrays.asList(readableTopics, groups, clients, detailRows, causes, reads, filters, turns, workers);
+            Arrays.asList(readableTopics, groups, clients, detailRows, causes, reads, filters, turns, workers, resets);
     private boolean resetsOnServer;
 
     /** The encoded topics and groups; null unless they were added and fit. */
@@ -200,6 +202,16 @@ public final class QueueReport {
         workers.out.text(clientId).varint(queuedMillis);
     }
 
+    /** Starts a row's {@link #reset}s, which must follow in ascending order. Returns false if they do not fit. */
+    public boolean rowResets(String key, int queues) {
+        return start(resets, key, queues, RESET_BYTES_MAX);
+    }
+
+    /** Adds a reset. The offset is the consumer's own, or the group's before a reset that was followed, or {@link #NONE}. */
+    public void reset(int queueId, ResetSign sign, long target, long offset) {
+        resets.out.varint(queueId).varint(sign.code).varint(target).varint(offset + 1);
+    }
+
     public void resetsOnServer(boolean isSet) {
         resetsOnServer = isSet;
     }
@@ -238,7 +250,7 @@ public final class QueueReport {
     /** The details are the name of a topic without queues, which older nodes accept and ignore. */
     public byte[] encode() {
         ByteWriter name = new ByteWriter().varint(DETAILS_MARK).varint(detailsTruncated ? TRUNCATED : 0);
-        boolean hasTurns = turns.count + workers.count > 0 || catalog != null;
+        boolean hasTurns = turns.count + workers.count + resets.count > 0 || catalog != null;
         Section last =
                 hasTurns ? workers : reads.count + filters.count > 0 ? filters : causes.count > 0 ? causes : detailRows;
         for (Section section : details.subList(0, details.indexOf(last) + 1)) {
@@ -246,6 +258,9 @@ public final class QueueReport {
         }
         if (hasTurns) {
             name.varint(resetsOnServer ? 1 : 0);
+        }
+        if (resets.count > 0 || catalog != null) {
+            name.varint(resets.count).append(resets.out);
         }
         if (catalog != null) {
             name.append(catalog);

@@ -6,8 +6,12 @@ import io.tidemark.broker.sync.FakeConsumers;
 import io.tidemark.broker.sync.reset.ResetStatus;
 import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueClient;
+import io.tidemark.broker.wire.ResetSign;
 import io.tidemark.core.protocol.lag.LagCause;
+import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
+import io.tidemark.core.protocol.lag.ResetObservation;
+import io.tidemark.core.protocol.lag.ResetState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The causes that a broker reports, as the nodes decode them. Every queue ends at 10. */
@@ -132,23 +135,33 @@ class QueueCausesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "WAITING, 6, 4", "WAITING, 10, 4", "UNMOVED, 6, 4", "UNMOVED, 10, 14",
-        "FOLLOWED, 6, 14", "FOLLOWED, 10, 14", "LOST, 6, 12", "LOST, 10, 12"
-    })
-    void theStateOfAResetIsReportedWithItsConsumerEvenWithoutLag(ResetStatus.Kind kind, long offset, int code) {
-        table.put(ROW, Map.of(0, offset));
+    @EnumSource
+    void whatWasSeenOfAResetIsReportedEvenWithoutLag(ResetSign sign) {
+        table.put(ROW, Map.of(0, 10L));
         after(60);
-        resets.put(ROW, Map.of(0, new ResetStatus(kind, FakeConsumers.pushConsumer("a"))));
+        resets.put(ROW, Map.of(0, new ResetStatus(sign, FakeConsumers.pushConsumer("a"), 10, -1)));
 
         var details = Objects.requireNonNull(after(5).details());
-        assertThat(details.causes().get(ROW)).singleElement().matches(cause -> cause.code() == code);
-        assertThat(details.rows().get(ROW))
-                .singleElement()
-                .matches(queue -> Objects.requireNonNull(queue.client()).id().equals("a"));
+        ResetObservation seen = ResetObservation.valueOf(sign.name());
+        assertThat(details.resets().get(ROW)).containsExactly(new QueueDetails.Reset(0, seen.code(), 10, -1));
+        // Nodes of 0.8.0 take the state from the cause.
+        assertThat(details.causes().getOrDefault(ROW, List.of()).stream().map(cause -> ResetState.ofCode(cause.code())))
+                .isEqualTo(sign.cause == null ? List.of() : List.of(seen.state()));
+        assertThat(details.rows().getOrDefault(ROW, List.of()).stream()
+                        .map(queue -> Objects.requireNonNull(queue.client()).id()))
+                .isEqualTo(seen.state() == ResetState.FOLLOWED ? List.of() : List.of("a"));
 
         resets.clear();
         assertThat(causesAfter(5)).isEmpty();
+    }
+
+    @Test
+    void aResetOfATopicThatTheRunningConsumersDoNotReadIsReportedAsSuch() {
+        queues.subscribers = List.of(push("a", "other"));
+        resets.put(ROW, Map.of(0, new ResetStatus(ResetSign.NO_CONSUMER, null, 5, -1)));
+
+        assertThat(Objects.requireNonNull(after(5).details()).resets().get(ROW))
+                .containsExactly(new QueueDetails.Reset(0, ResetObservation.NOT_SUBSCRIBED.code(), 5, -1));
     }
 
     @Test

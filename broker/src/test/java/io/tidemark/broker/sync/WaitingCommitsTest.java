@@ -2,7 +2,7 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.sync.reset.Sender;
+import io.tidemark.broker.sync.port.Sender;
 import io.tidemark.broker.sync.table.WaitingCommit;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -55,7 +55,11 @@ final class LagCells {
                         "filters",
                         "reset",
                         "resetClient",
-                        "resetClientAddress"));
+                        "resetClientAddress",
+                        "resetObservation",
+                        "resetTarget",
+                        "resetFrom",
+                        "resetConsumerOffset"));
     }
 
     /** A table shows the lag in time as text such as {@code 12m5s}, and leaves out what its status and notes say. */
@@ -104,6 +108,10 @@ final class LagCells {
             cells.add(position.reset().orElse(null));
             cells.add(position.resetClient().map(FreeText::new).orElse(null));
             cells.add(position.resetClientAddress().map(FreeText::new).orElse(null));
+            cells.add(position.resetObservation().orElse(null));
+            cells.add(position.resetTarget().orElse(null));
+            cells.add(position.resetFrom().orElse(null));
+            cells.add(position.resetConsumerOffset().orElse(null));
         }
         return cells;
     }

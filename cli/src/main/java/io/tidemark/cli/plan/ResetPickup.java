@@ -8,6 +8,7 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.ResetState;
 import io.tidemark.core.report.ResetAdvice;
 import io.tidemark.core.report.Words;
@@ -146,8 +147,14 @@ public final class ResetPickup {
                         ResetAdvice.name(RowKey.broker(key.row()), RowKey.topic(key.row()), key.queueId()),
                         position.offset(),
                         position.consumers().orElse(null),
-                        (hasState ? position.resetClient() : position.client()).orElse(null),
-                        (hasState ? position.resetClientAddress() : position.clientAddress()).orElse(null)));
+                        new GroupLagBody.Reset(
+                                state.token(),
+                                (hasState ? position.resetClient() : position.client()).orElse(null),
+                                (hasState ? position.resetClientAddress() : position.clientAddress()).orElse(null),
+                                position.resetObservation().orElse(null),
+                                position.resetTarget().orElse(null),
+                                position.resetFrom().orElse(null),
+                                position.resetConsumerOffset().orElse(null))));
     }
 
     /** @param isWhole whether no other part of the change is known to wait */

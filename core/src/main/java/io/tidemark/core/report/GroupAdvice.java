@@ -212,8 +212,7 @@ public final class GroupAdvice {
                         name(queue),
                         queue.offset(),
                         queue.consumers(),
-                        reset == null ? queue.client() : reset.client(),
-                        reset == null ? queue.clientAddress() : reset.clientAddress()));
+                        reset == null ? GroupLagBody.Reset.of(state, queue.client(), queue.clientAddress()) : reset));
             }
             if (state != null && state != ResetState.FOLLOWED) {
                 topics.add(queue.topic());
@@ -225,7 +224,8 @@ public final class GroupAdvice {
                 for (String topic : ofCause) {
                     // Its queues are on another page.
                     if (state != null && !topics.contains(topic)) {
-                        resets.add(new ResetAdvice.Queue(state, topic, -1, summary.consumers(), null, null));
+                        resets.add(new ResetAdvice.Queue(
+                                state, topic, -1, summary.consumers(), GroupLagBody.Reset.of(state, null, null)));
                     }
                 }
             });

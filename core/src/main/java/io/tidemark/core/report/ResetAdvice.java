@@ -1,20 +1,24 @@
 package io.tidemark.core.report;
 
+import io.tidemark.core.protocol.lag.GroupLagBody;
+import io.tidemark.core.protocol.lag.ResetObservation;
 import io.tidemark.core.protocol.lag.ResetState;
 import io.tidemark.core.report.GroupAdvice.Step;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Words what has become of one group's resets, for the commands that make a reset and for the group's description. */
+/**
+ * Words what has become of one group's resets, for the commands that make a reset and for the group's description. Each sentence says what
+ * a broker has seen, which is pulls and commits, and never what an application has processed.
+ */
 public final class ResetAdvice {
-    /** A pause and a blocked listener look the same to the broker, however long they last. */
-    private static final String WHILE_WAITING =
-            " A consumer may only be pausing: without server-side resets, as on RocketMQ 4, a Java push consumer pauses"
-                    + " 10 s for each broker and topic. Only a consumer whose listener is blocked needs a restart."
-                    + " Do not reset again, which could repeat or drop more messages.";
+    private static final String ONCE = " Do not reset again, which could repeat or drop more messages.";
 
     private ResetAdvice() {}
 
@@ -22,24 +26,40 @@ public final class ResetAdvice {
      * One queue's reset.
      *
      * @param name the queue, as people read it
-     * @param offset negative if it is unknown
+     * @param offset the group's offset; negative if it is unknown
      * @param consumers the number of the group's consumers on that broker; null if it is unknown
-     * @param client the id of the consumer that is awaited or has lost the reset; null, like its address, if it is unknown
      */
     public record Queue(
             ResetState state,
             String name,
             long offset,
             @Nullable Long consumers,
-            @Nullable String client,
-            @Nullable String clientAddress) {
+            GroupLagBody.Reset reset) {
+        /** A plug-in of 0.8.0 reports only the state, and a reset can be newer than the broker's last report. */
+        private ResetObservation seen() {
+            ResetObservation reported = ResetObservation.ofToken(reset.observation());
+            if (reported != null && reported.state() == state) {
+                return reported;
+            }
+            return switch (state) {
+                case WAITING -> ResetObservation.NO_CONSUMER;
+                case FOLLOWED -> ResetObservation.CONTINUED;
+                case LOST -> ResetObservation.IGNORED;
+                case CHOSEN -> ResetObservation.SOUGHT;
+                case UNKNOWN -> ResetObservation.UNSEEN;
+            };
+        }
 
-        private boolean isStopped() {
-            return consumers != null && consumers == 0;
+        private @Nullable Long target() {
+            return reset.target() == null && state == ResetState.WAITING && offset >= 0
+                    ? (Long) offset
+                    : reset.target();
         }
 
         private String consumer() {
-            return ((client == null ? "" : client) + (clientAddress == null ? "" : " at " + clientAddress)).strip();
+            return (Objects.toString(reset.client(), "")
+                            + (reset.clientAddress() == null ? "" : " at " + reset.clientAddress()))
+                    .strip();
         }
     }
 
@@ -48,55 +68,132 @@ public final class ResetAdvice {
         return topic + " queue " + queueId + (broker.isEmpty() ? "" : " on " + broker);
     }
 
-    /** Returns the sentence for a followed reset, unless any queue's reset waits or was lost. */
+    /** Returns the sentences for a reset that was followed in all of these queues. */
     public static Optional<String> followed(List<Queue> queues) {
-        return queues.isEmpty() || queues.stream().anyMatch(queue -> queue.state() != ResetState.FOLLOWED)
-                ? Optional.empty()
-                : Optional.of("The reset was followed in " + named(queues) + ".");
+        if (queues.isEmpty() || queues.stream().anyMatch(queue -> queue.state() != ResetState.FOLLOWED)) {
+            return Optional.empty();
+        }
+        boolean wasAway = queues.stream().anyMatch(queue -> queue.seen() == ResetObservation.CONTINUED_AFTER_LOAD);
+        return Optional.of("The reset was followed in " + named(queues) + "." + progress(queues)
+                + (wasAway
+                        ? " The broker was away after the reset, and cannot tell what the group read meanwhile."
+                        : ""));
     }
 
-    /** Returns the steps for the resets that were lost or wait. A followed reset needs none. */
+    private static String progress(List<Queue> queues) {
+        long again = 0;
+        long committed = 0;
+        for (Queue queue : queues) {
+            Long from = queue.reset().from();
+            Long target = queue.target();
+            if (from != null && target != null && target < from) {
+                again += from - target;
+                committed += Math.max(0, Math.min(queue.offset(), from) - target);
+            }
+        }
+        Queue first = queues.get(0);
+        if (again == 0) {
+            return first.target() == null ? "" : " The group continued from " + target(queues) + ".";
+        }
+        return " The group got the messages again from " + target(queues) + ", and "
+                + (queues.size() == 1 && committed < again
+                        ? "is at " + first.offset() + " of " + first.reset().from()
+                        : "has committed " + committed + " of those " + again)
+                + ".";
+    }
+
+    /** Returns a step for each kind of reset that was not followed, the lost ones first. */
     public static List<Step> steps(String group, List<Queue> queues) {
+        Map<ResetObservation, List<Queue>> kinds = new EnumMap<>(ResetObservation.class);
+        queues.stream()
+                .filter(queue -> queue.state() != ResetState.FOLLOWED)
+                .forEach(queue -> kinds.computeIfAbsent(queue.seen(), first -> new ArrayList<>())
+                        .add(queue));
         List<Step> steps = new ArrayList<>();
-        List<Queue> lost = select(queues, queue -> queue.state() == ResetState.LOST);
-        if (!lost.isEmpty()) {
-            steps.add(GroupAdvice.step(
-                    "A reset was lost in " + named(lost) + ": "
-                            + consumers(lost).orElse("a consumer")
-                            + " ignored it, and continued from the old offset. Stop the group's consumers, and reset only"
-                            + " those queues again. An application that chooses its own offsets, with seek or assign, must be"
-                            + " moved in the application. For the offsets:",
-                    "tidemark",
-                    "offsets",
-                    "history",
-                    "--group",
-                    group));
-        }
-        List<Queue> waiting = select(queues, queue -> queue.state() == ResetState.WAITING && !queue.isStopped());
-        if (!waiting.isEmpty()) {
-            steps.add(GroupAdvice.step(waitingForConsumers(waiting)));
-        }
-        List<Queue> stopped = select(queues, queue -> queue.state() == ResetState.WAITING && queue.isStopped());
-        if (!stopped.isEmpty()) {
-            steps.add(GroupAdvice.step("A reset is waiting in " + named(stopped)
-                    + ": no consumer is running, as of the broker's last report. The next consumer starts from "
-                    + target(stopped) + "."));
-        }
+        kinds.forEach((seen, its) -> {
+            String text = opening(seen.state()) + named(its) + ": " + explain(seen, its);
+            if (seen.state() == ResetState.LOST) {
+                steps.add(
+                        0,
+                        GroupAdvice.step(
+                                text + " For the offsets:", "tidemark", "offsets", "history", "--group", group));
+            } else {
+                steps.add(GroupAdvice.step(text));
+            }
+        });
         return steps;
     }
 
-    private static String waitingForConsumers(List<Queue> queues) {
-        Optional<String> consumers = consumers(queues);
-        boolean runs = consumers.isPresent() || queues.stream().anyMatch(queue -> queue.consumers() != null);
-        return "A reset is waiting in " + named(queues) + ": "
-                + consumers
-                        .map(names -> names + (names(queues).size() == 1 ? " has not" : " have not"))
-                        .orElse("no consumer has")
-                + " continued from " + target(queues) + "." + (runs ? WHILE_WAITING : "");
+    private static String opening(ResetState state) {
+        return switch (state) {
+            case WAITING -> "A reset is waiting in ";
+            case FOLLOWED -> "The reset was followed in ";
+            case LOST -> "A reset was lost in ";
+            case CHOSEN -> "An application has left the reset in ";
+            case UNKNOWN -> "It is unknown whether the reset had an effect in ";
+        };
     }
 
-    private static List<Queue> select(List<Queue> queues, Predicate<Queue> chosen) {
-        return queues.stream().filter(chosen).toList();
+    private static String explain(ResetObservation seen, List<Queue> queues) {
+        List<String> names = queues.stream()
+                .map(Queue::consumer)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+        String who = names.isEmpty()
+                ? "a consumer"
+                : names.size() == 1 ? "the consumer " + names.get(0) : "each of the consumers " + Words.some(names);
+        String target = target(queues);
+        String own = offset(queues, queue -> queue.reset().consumerOffset())
+                .map(at -> ", " + at)
+                .orElse("");
+        return switch (seen) {
+            case NO_CONSUMER ->
+                queues.stream().allMatch(queue -> Objects.equals(queue.consumers(), 0L))
+                        ? "no consumer is running, as of the broker's last report. The next consumer starts from "
+                                + target + "."
+                        : (names.isEmpty() ? "no consumer has" : who + " has not") + " continued from " + target + "."
+                                + ONCE;
+            case NOT_SUBSCRIBED ->
+                "the group's running consumers do not read this topic. One that does will start from " + target + ".";
+            case NOT_PULLING ->
+                who + " has not pulled since the reset, and still commits its old offset" + own
+                        + ". A consumer stops pulling while its cache is full. If it hangs in a message, or keeps failing one, restart"
+                        + " the consumer, which then starts from " + target + "." + ONCE;
+            case PAUSING ->
+                who + " was sent the reset, and has not continued from " + target
+                        + " yet. On this broker, a reset makes a Java push consumer pause 10 s for each broker and topic."
+                        + ONCE;
+            case NOT_CONTINUED ->
+                who + " has not continued from " + target + ". If that lasts for two minutes, restart the consumer."
+                        + ONCE;
+            case CHOOSING ->
+                who + " chooses its own offsets, and has not pulled from " + target + ". Move it in the application.";
+            case DRAINING ->
+                "a consumer has pulled from " + target
+                        + ", but may still commit messages that it had fetched before. The wait ends within 20 s.";
+            case UNMOVED ->
+                who + " has pulled from " + target
+                        + ", but has not committed the message there. If it still hangs in a message"
+                        + " from before the reset, restart the consumer." + ONCE;
+            case CONTINUED, CONTINUED_AFTER_LOAD -> who + " continued from " + target + ".";
+            case SOUGHT ->
+                who + " pulled from " + target + ", and then chose its own offset" + own
+                        + ". The broker cannot tell whether it processed the messages before that. To move it, change the application.";
+            case UNSEEN ->
+                who + " has reached " + target
+                        + ", but the broker was away or did not see it jump there, and cannot tell whether"
+                        + " it read the messages before.";
+            case IGNORED ->
+                who
+                        + " ignored it, and continued from the old offset. Stop the group's consumers, and reset only those queues again.";
+            case OWN_OFFSET ->
+                who + " chose its own offset" + own + ". An application that does so, with seek or assign or by"
+                        + " broadcasting, must be moved in the application.";
+            case PASSED ->
+                who + " pulled messages that it was to skip, and has passed " + target
+                        + " by itself. Another reset would gain nothing.";
+        };
     }
 
     private static String named(List<Queue> queues) {
@@ -104,24 +201,12 @@ public final class ResetAdvice {
     }
 
     private static String target(List<Queue> queues) {
-        long offset = queues.get(0).offset();
-        return offset >= 0 && queues.stream().allMatch(queue -> queue.offset() == offset)
-                ? "offset " + offset
-                : "the new offsets";
+        return offset(queues, Queue::target).map(target -> "offset " + target).orElse("the new offsets");
     }
 
-    private static List<String> names(List<Queue> queues) {
-        return queues.stream()
-                .map(Queue::consumer)
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .toList();
-    }
-
-    private static Optional<String> consumers(List<Queue> queues) {
-        List<String> names = names(queues);
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of((names.size() == 1 ? "the consumer " : "the consumers ") + Words.some(names));
+    /** Returns an offset that is known, and the same in all queues. */
+    private static Optional<Long> offset(List<Queue> queues, Function<Queue, @Nullable Long> of) {
+        return Optional.ofNullable(of.apply(queues.get(0)))
+                .filter(first -> queues.stream().allMatch(queue -> first.equals(of.apply(queue))));
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueTurns;
+import io.tidemark.core.protocol.lag.ResetObservation;
 import io.tidemark.core.protocol.lag.ResetState;
 import java.util.List;
 import java.util.Map;
@@ -84,9 +85,19 @@ public final class RowDetails {
         return cause == null ? null : LagCause.ofCode(cause.code());
     }
 
-    /** Returns the state that the broker gives for a queue's reset, or null. */
+    /** Returns what the broker has seen of a queue's reset, or null. */
+    public QueueDetails.@Nullable Reset observedReset(int queueId) {
+        return details == null ? null : RowLag.find(ofRow(details.resets(), key), queueId, QueueDetails.Reset::queueId);
+    }
+
+    /** Returns the state that the broker gives for a queue's reset, or null. A plug-in of 0.8.0 gives it only as a cause. */
     @Nullable
     ResetState reset(int queueId) {
+        QueueDetails.Reset reset = observedReset(queueId);
+        ResetObservation seen = reset == null ? null : ResetObservation.ofCode(reset.observation());
+        if (seen != null) {
+            return seen.state();
+        }
         QueueDetails.Cause cause = RowLag.find(causes, queueId, QueueDetails.Cause::queueId);
         return cause == null ? null : ResetState.ofCode(cause.code());
     }

@@ -61,8 +61,8 @@ class ChangeGuardTest {
 
     private void report(Map<String, Long> queues, @Nullable Set<String> groups) throws Exception {
         BrokerCatalog catalog = new BrokerCatalog(queues, groups);
-        QueueDetails details =
-                new QueueDetails(false, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), null, catalog);
+        QueueDetails details = new QueueDetails(
+                false, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), null, Map.of(), catalog);
         succeeded(master.call(
                 RequestCode.REPORT_QUEUES,
                 new ReportQueuesRequestHeader("broker-b", master.currentClaim().token(), ++reports).toFields(),

@@ -334,6 +334,7 @@ class LagTest {
                         Map.of(row, List.of(new QueueTurns.Turn(0, false, 50_000))),
                         Map.of(GROUP, List.of(new QueueTurns.Worker("app", 60_000))),
                         true),
+                Map.of(),
                 null);
         report(details, 90_000, waiting(40, 50_000));
         assertThat(sampled(lag).status()).isEqualTo(GroupStatus.OK);

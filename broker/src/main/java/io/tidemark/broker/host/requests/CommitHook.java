@@ -9,7 +9,7 @@ import io.tidemark.broker.sync.BrokerEvents;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.Client;
-import io.tidemark.broker.sync.reset.Sender;
+import io.tidemark.broker.sync.port.Sender;
 import io.tidemark.broker.sync.table.CommitListener;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;

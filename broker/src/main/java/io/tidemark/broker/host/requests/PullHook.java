@@ -8,11 +8,12 @@ import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.host.resets.RocketMqConsumers;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.survivor.Correction;
+import io.tidemark.broker.survivor.LookUps;
 import io.tidemark.broker.survivor.Position;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.port.Sender;
 import io.tidemark.broker.sync.reset.Resets;
-import io.tidemark.broker.sync.reset.Sender;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.QueueReport;
 import org.apache.rocketmq.broker.BrokerController;
@@ -114,8 +115,10 @@ public final class PullHook {
     private Sender classify(Exchange exchange, Position position, long offset, long flags) {
         Client client = consumers.client(exchange, position.group);
         if ((flags & FLAG_LITE_PULL) != 0) {
-            return Sender.ofPull(
-                    client, Sender.Pull.LITE, ((ChannelConnection) client.link).lookUps.explain(position, offset));
+            LookUps lookUps = ((ChannelConnection) client.link).lookUps;
+            boolean wasLookedUp = lookUps.explain(position, offset);
+            boolean isSeek = lookUps.endSeek(position) && wasLookedUp;
+            return Sender.ofPull(client, isSeek ? Sender.Pull.SEEK : Sender.Pull.LITE, wasLookedUp);
         }
         Sender.Pull form = (flags & FLAG_SUBSCRIPTION) == 0
                 ? Sender.Pull.PLAIN

@@ -11,7 +11,7 @@ import io.tidemark.broker.survivor.SavedMessages;
 import io.tidemark.broker.survivor.Survivors;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
-import io.tidemark.broker.sync.reset.Sender;
+import io.tidemark.broker.sync.port.Sender;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

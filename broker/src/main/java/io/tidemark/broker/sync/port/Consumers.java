@@ -1,5 +1,7 @@
 package io.tidemark.broker.sync.port;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -25,6 +27,13 @@ public interface Consumers {
 
     /** Returns the clients that are registered for the row's group. */
     List<Client> registered(String row);
+
+    /** Returns the registered clients that get a reset as request 220. With {@code useServerSideResetOffset}, none does. */
+    default List<Client> requestable(String row) {
+        List<Client> clients = new ArrayList<>(usesServerSide() ? Collections.emptyList() : registered(row));
+        clients.removeIf(client -> !client.acceptsResetRequests() || !client.link.isOpen());
+        return clients;
+    }
 
     /** Sends a client RocketMQ's request 220, which makes it drop these queues and query their offsets again. */
     void sendReset(Client client, String row, Map<Integer, Long> offsets);

@@ -1,188 +1,467 @@
 package io.tidemark.broker.sync.reset;
 
+import static io.tidemark.broker.sync.reset.Reset.NONE;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.port.Sender;
+import io.tidemark.broker.wire.ResetSign;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** What one client has shown of one {@link Reset}. Guarded by {@link Resets}. */
+/**
+ * Whether one client can still have an offset from before an {@link EnforcedReset}. Each state is a class with its own data, and each event
+ * a method. docs/internals/broker-plugin.md has the table. Guarded by {@link Resets}.
+ */
 final class Reader {
-    static final long NONE = -1;
-
-    /** How long a consumer may go on from its own offset after it was told. Most clients need at most 30 s. */
-    static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(45);
+    /**
+     * For how long the commits of a client that reads at or beyond the target may be old ones. A lite pull consumer needs two of its 5 s
+     * timers, and its application as much again. To store an old commit can skip the replay, and to drop a new one freezes the offset.
+     */
+    private static final long DOUBT_NANOS = SECONDS.toNanos(20);
 
     /**
-     * The same after request 220. The C++ client needs 2 minutes. The Java client pauses for 10 s for each broker and topic, one after
-     * another, and can pull between two pauses.
+     * When to end a long poll after request 220: within the Java client's pause of 10 s, and after it has dropped its queue. The client
+     * moves its offset to the queue's end when an old poll returns empty. After its pause, that would undo the reset.
      */
-    static final long REQUEST_GRACE_NANOS = TimeUnit.MINUTES.toNanos(10);
-
-    /** How long a lite pull consumer may repeat its last commit: two of its 5 s timers, and as much again for the application. */
-    static final long OLD_COMMIT_NANOS = TimeUnit.SECONDS.toNanos(20);
-
-    enum State {
-        /** The client may still have an offset from before the reset. */
-        UNTOLD,
-        /** Its pull was redirected, or it was sent request 220. */
-        TOLD,
-        /** It pulls from the new offset, but has not queried, so it may still commit an old one. A lite pull consumer does that. */
-        PULLING,
-        /** It has only offsets from after the reset. */
-        CURRENT,
-        /** It has continued from its own offset. */
-        IGNORING
-    }
+    private static final long WAKE_NANOS = SECONDS.toNanos(3);
 
     /** The targets of the requests 220 that the client has not been seen to handle, also those of earlier resets. */
-    final List<Long> requested = new ArrayList<>(0);
+    private final List<Long> requested = new ArrayList<>(0);
 
-    Client client;
-    State state = State.UNTOLD;
-
-    /** When the state began. While {@code PULLING}, also when an old commit last changed. */
-    long sinceNanos;
+    private EnforcedReset reset;
+    private Client client;
+    private State state;
 
     /** When the client last pulled or committed. */
-    long seenNanos;
-
-    /** Whether the client has pulled or committed with an offset from before the reset, and thus had the queue. */
-    boolean hasOwnOffset;
-
-    /** Whether it has committed such an offset while it was registered, or on the second port. */
-    boolean wasSeenRegistered;
-
-    /** Whether the last pull was a chooser's. */
-    boolean chooses;
-
-    boolean wasSentRequest;
-    boolean hasHandledRequest;
-
-    /** The offset that the client was sent to. */
-    long sentTo = NONE;
+    private long seenNanos;
 
     /** The response to the client's query, until its next pull. */
-    long asked = NONE;
+    private long asked = NONE;
 
-    boolean hasAskedAsConsumer;
+    private Sender.Kind asker = Sender.Kind.BYSTANDER;
+    private Sender puller;
 
-    /** The offset of the last pull that was served, and the offset after the messages that it got at most. */
-    long pulledFrom = NONE;
+    /** The offset of the last pull, if that was served, and the offset after the messages that it asked for. */
+    private long pulledFrom = NONE;
 
-    long pulledTo = NONE;
-    long firstPull = NONE;
+    private long pulledTo = NONE;
+    private long committed = NONE;
 
-    long committed = NONE;
+    /** The last commit, if that was more than the repetition of an offset at which the client stands. */
+    private long jumpedTo = NONE;
 
-    /** Whether the last commit was more than the repetition of an offset at which the client stands. */
-    boolean hasJumpedToCommit;
+    /** The range of the offsets from before the reset that the client has pulled or committed. */
+    private long ownMin = Long.MAX_VALUE;
 
-    /** The range in which a commit may be from before the reset, although the client has pulled those messages again. */
-    long oldMin;
+    private long ownMax = NONE;
 
-    long oldMax;
+    /** Whether the client was last told with request 220, and not with a redirected pull, and whether it has handled one. */
+    private boolean wasSentRequest;
 
-    Reader(Client client, long nowNanos) {
+    private boolean hasHandledRequest;
+
+    Reader(EnforcedReset reset, Client client) {
+        this.reset = reset;
         this.client = client;
-        this.sinceNanos = nowNanos;
-        this.seenNanos = nowNanos;
+        this.puller = Sender.ofQuery(client);
+        this.seenNanos = reset.now();
+        this.state = new Untold();
     }
 
-    void enter(State next, long nowNanos) {
-        state = next;
-        sinceNanos = nowNanos;
-    }
-
-    void tell(long offset, boolean byRequest, long nowNanos) {
-        enter(State.TOLD, nowNanos);
-        sentTo = offset;
-        wasSentRequest = byRequest;
-        if (byRequest) {
-            requested.add(offset);
-            hasJumpedToCommit = false;
-        }
-    }
-
-    /** Notes the response to the client's query. A client that handles request 220 commits its target, and then queries. */
-    void query(long offset, boolean asConsumer) {
+    /** A client that handles request 220 commits its target, and then queries. */
+    void query(Sender sender, long offset) {
         asked = offset;
-        hasAskedAsConsumer = asConsumer;
-        if (hasJumpedToCommit && requested.remove(Long.valueOf(committed))) {
+        asker = sender.kind;
+        if (requested.remove(Long.valueOf(jumpedTo))) {
             committed = NONE;
             hasHandledRequest = true;
         }
+        jumpedTo = NONE;
     }
 
-    void commit(long offset) {
-        hasJumpedToCommit = offset != committed && offset != asked;
+    /** Returns the offset to which the pull must be redirected, or {@link Reset#NONE}. */
+    long pull(Sender sender, long offset, long messages) {
+        long redirect = offset == asked ? start() : state.pull(sender, offset);
+        puller = sender;
+        asked = NONE;
+        pulledFrom = redirect == NONE ? offset : NONE;
+        pulledTo = redirect == NONE ? offset + messages : NONE;
+        see(offset, redirect == NONE);
+        return redirect;
+    }
+
+    /** Returns whether a commit is the group's progress. This is the one place that keeps an offset from freezing, in whatever state. */
+    boolean commit(Sender sender, long offset) {
+        boolean mayHandleRequest = !sender.waits && mayHandleRequest(offset);
+        boolean consumes = asker != Sender.Kind.BYSTANDER || sender.chooses() || puller.chooses();
+        Long readNanos = state.readNanos;
+        if (asked != NONE && offset >= asked && consumes && state.whyBehind() != null) {
+            // It pulls from a slave, or not at all.
+            start();
+        } else if (readNanos != null && reset.now() - readNanos >= DOUBT_NANOS && state.mayHaveReached(offset)) {
+            reset.pass(client, offset, state.firstPull != NONE && state.firstPull < reset.target);
+            state = new Current();
+        }
+        boolean isProgress = state.commit(sender, offset);
+        jumpedTo = offset != committed && offset != asked ? offset : NONE;
         committed = offset;
+        see(offset, offset != reset.target);
+        return isProgress && !mayHandleRequest;
     }
 
     /**
-     * Whether a commit may be the target of a request 220. The Java client can take a queue between two pauses, and handle the request long
-     * after it has followed the reset, or a later one. If it has only got that far by itself, it repeats the commit within 5 s.
+     * The Java client can handle a request 220 long after it has followed that reset, or a later one. If it has only got that far by itself,
+     * it repeats the commit within 5 s. An admin tool's second request has dropped whatever it has fetched since the first.
      */
-    boolean mayHandleRequest(long offset, long target) {
-        // An admin tool's second request has dropped whatever the client has fetched since its first.
-        return offset != committed && requested.contains(offset) && (offset != target || !hasHandledRequest);
+    private boolean mayHandleRequest(long offset) {
+        return offset != committed && requested.contains(offset) && (offset != reset.target || !hasHandledRequest);
     }
 
-    /**
-     * Whether a commit is the offset of a long poll from before the reset, and beyond all that the client has fetched since. A Java client
-     * without a free callback thread processes that poll's response after request 220, and then commits that offset throughout its replay.
-     */
-    boolean hasOldPollsOffset(long offset, long reached, long served) {
-        return state == State.CURRENT
-                && wasSentRequest
-                && offset > Math.max(pulledFrom, served)
-                // RocketMQ 4 counts one message for a pull that waits.
-                && offset >= reached - 1
-                && offset <= Math.max(reached, oldMax);
-    }
-
-    /** Notes the sender of an old commit. The wait for an untold consumer begins with the first that shows it to be registered. */
-    void noteRegistration(Client sender, long nowNanos) {
-        if (state == State.UNTOLD && !wasSeenRegistered && (sender.isRegistered() || sender.link.isSecondary())) {
-            wasSeenRegistered = true;
-            sinceNanos = nowNanos;
+    /** A client that is behind reads beyond the target once it has passed it by itself. */
+    private void see(long offset, boolean isRead) {
+        seenNanos = reset.now();
+        if (state.whyBehind() != null) {
+            ownMin = Math.min(ownMin, offset);
+            ownMax = Math.max(ownMax, offset);
+            state.reads(isRead && ownMin < reset.target && offset >= reset.target);
         }
     }
 
-    /** Whether the client has not taken the reset, and is not known to ignore it. */
-    boolean isBehind() {
-        return state == State.UNTOLD || state == State.TOLD;
+    /** Reports that the client is sent request 220. */
+    void request() {
+        requested.add(reset.target);
+        wasSentRequest = true;
+        jumpedTo = NONE;
+        state = new Told(reset.target);
+        reset.endLongPollsWithin(WAKE_NANOS);
+    }
+
+    /** Reports a request of the same client, which may have come on another connection. */
+    void reconnect(Client next) {
+        client = next.isRegistered() || !client.isRegistered() ? next : client;
+    }
+
+    /** Joins a later reader, once a heartbeat has shown that its connection belongs to this client. Returns the one that stays. */
+    Reader join(Reader later) {
+        if (!later.isUntold()) {
+            later.requested.addAll(requested);
+            return later;
+        }
+        if (state instanceof Told && !willQuery() && later.state.firstPull == ((Told) state).offset) {
+            drainFrom(later.state.firstPull, true);
+        }
+        ownMax = Math.max(ownMax, later.ownMax);
+        if (later.asked != NONE) {
+            query(Sender.ofQuery(client), later.asked);
+        }
+        return this;
+    }
+
+    /** Returns what a later reset of the position must know of this client, or null. */
+    @Nullable
+    Reader succeed(EnforcedReset next) {
+        if (willQuery()) {
+            // A second request would only make it pause again.
+            reset = next;
+            state = new Told(next.target);
+            return this;
+        }
+        Reader successor = new Reader(next, client);
+        return successor.requested.addAll(requested) ? successor : null;
+    }
+
+    private long start() {
+        if (!reset.isLost() || asked == reset.target) {
+            follow(0);
+        }
+        committed = asked;
+        jumpedTo = NONE;
+        state = new Current();
+        return NONE;
+    }
+
+    /** @param wasTold false if the client came to the offset by itself, so that it has no higher one from before */
+    private void drainFrom(long offset, boolean wasTold) {
+        // Another consumer may pass the target of a lost skip on its way.
+        if (!reset.isLost() || state instanceof Ignoring) {
+            follow(DOUBT_NANOS);
+        }
+        state = new Draining(offset, wasTold);
+    }
+
+    private void follow(long holdNanos) {
+        reset.follow(client, ownMax == NONE ? NONE : ownMin, holdNanos);
+    }
+
+    private boolean commitAs(State next, Sender sender, long offset) {
+        state = next;
+        return next.commit(sender, offset);
+    }
+
+    private abstract class State {
+        long sinceNanos = reset.now();
+        long firstPull = NONE;
+
+        /** When the client was first seen to read at or beyond the target in this state. */
+        @Nullable
+        Long readNanos;
+
+        /** Watches a client that has followed the reset for a seek. One more pull can be on its way when that begins. */
+        long pull(Sender sender, long offset) {
+            if (sender.isSeek() || (puller.isSeek() && jumpsTo(offset))) {
+                reset.seek(client, offset);
+            }
+            return NONE;
+        }
+
+        abstract boolean commit(Sender sender, long offset);
+
+        /** A client that stands at the target, and is about to query, freezes nothing. */
+        boolean mayHaveReached(long offset) {
+            return offset > reset.target || (offset == reset.target && !willQuery());
+        }
+
+        /** Returns null if the client has taken the reset, or is known to ignore it. */
+        @Nullable
+        ResetSign whyBehind() {
+            return null;
+        }
+
+        final void reads(boolean isAtTarget) {
+            readNanos = readNanos == null && isAtTarget ? (Long) reset.now() : readNanos;
+        }
+
+        final boolean goesOn(long offset) {
+            return committed != NONE && offset != committed && reset.isOverdue(client, wasSentRequest, sinceNanos);
+        }
+    }
+
+    /** The client may still have an offset from before the reset. */
+    private final class Untold extends State {
+        /** Whether it has committed while it was registered, or on the second port. The wait for it begins then. */
+        private boolean hasQueue;
+
+        @Override
+        long pull(Sender sender, long offset) {
+            long resume = reset.isFollowed() ? reset.queue.stored() : reset.target;
+            // A consumer that has fetched up to the target is told too, so that it drops the messages in its cache.
+            boolean mustTell = reset.waits()
+                    ? !sender.lacksSubscription()
+                    : reset.isFollowed() && sender.client.isRegistered() && offset != resume;
+            if (sender.mayChoose() ? reset.isForced() : mustTell) {
+                wasSentRequest = false;
+                state = new Told(resume);
+                return resume;
+            }
+            firstPull = firstPull == NONE ? offset : firstPull;
+            reads(reset.isFollowed() && offset >= reset.target);
+            // A chooser that only passes the target on its way has not taken the reset.
+            if (offset == resume && (!reset.waits() || (sender.chooses() && jumpsTo(offset)))) {
+                drainFrom(resume, reset.queue.isGone() && resume == reset.target);
+            }
+            return NONE;
+        }
+
+        @Override
+        boolean commit(Sender sender, long offset) {
+            boolean chooses = sender.chooses() || puller.chooses();
+            if (!reset.isForced() && offset != reset.target && (chooses || goesOn(offset))) {
+                // It may have got its offset from a consumer that has followed the reset.
+                return commitAs(reset.waits() ? new Ignoring(chooses) : new Current(), sender, offset);
+            }
+            if (!hasQueue && (sender.client.isRegistered() || sender.client.link.isSecondary())) {
+                hasQueue = true;
+                sinceNanos = reset.now();
+            }
+            return false;
+        }
+
+        @Override
+        ResetSign whyBehind() {
+            return pulledFrom == NONE
+                    ? ResetSign.NOT_PULLING
+                    : puller.chooses() ? ResetSign.CHOOSING : ResetSign.NOT_CONTINUED;
+        }
+    }
+
+    /** The client's pull was redirected, or it was sent request 220. */
+    private final class Told extends State {
+        private final long offset;
+
+        Told(long offset) {
+            this.offset = offset;
+        }
+
+        @Override
+        long pull(Sender sender, long pulled) {
+            firstPull = firstPull == NONE ? pulled : firstPull;
+            if (wasSentRequest && willQuery()) {
+                reset.endLongPollsWithin(WAKE_NANOS);
+            }
+            if (asked != NONE && pulled > asked && asker == Sender.Kind.FOLLOWER && client.style == Client.Style.PUSH) {
+                // It has pulled the first messages from a slave.
+                start();
+            } else if (pulled == offset && jumpsTo(pulled) && !(wasSentRequest && willQuery())) {
+                drainFrom(offset, true);
+            } else if (sender.chooses() && !wasSentRequest) {
+                state = new Untold();
+                return state.pull(sender, pulled);
+            } else if (reset.isOverdue(client, wasSentRequest, sinceNanos)) {
+                state = new Ignoring(false);
+            }
+            return NONE;
+        }
+
+        @Override
+        boolean commit(Sender sender, long offset) {
+            if (reset.isForced() || offset == reset.target || !(sender.isOutsider() || goesOn(offset))) {
+                return false;
+            }
+            boolean chooses = sender.isOutsider();
+            return commitAs(chooses && !reset.waits() ? new Current() : new Ignoring(chooses), sender, offset);
+        }
+
+        @Override
+        ResetSign whyBehind() {
+            return wasSentRequest && willQuery() && committed != offset ? ResetSign.PAUSING : ResetSign.NOT_CONTINUED;
+        }
+    }
+
+    /** The client pulls from the new offset, but has not queried, so it may still commit an old one. A lite pull consumer does that. */
+    private final class Draining extends State {
+        private final long start;
+
+        /** The range in which a commit may be from before the reset, because the client fetches ahead of its application. */
+        private final long oldMin;
+
+        private final long oldMax = Math.max(Math.max(ownMax, pulledTo), reset.reached);
+
+        Draining(long start, boolean wasTold) {
+            this.start = start;
+            // If it has pulled from before the table's old offset, another consumer has committed that.
+            this.oldMin = committed != NONE
+                    ? committed
+                    : !wasTold ? Long.MAX_VALUE : ownMin < reset.oldest ? 0 : reset.oldest;
+            reads(true);
+        }
+
+        /** From its second pull on, the next master would repeat messages if it applied the reset again. */
+        @Override
+        long pull(Sender sender, long offset) {
+            if (offset != start) {
+                reset.release();
+            }
+            state = offset < start ? new Current() : this;
+            return super.pull(sender, offset);
+        }
+
+        @Override
+        boolean commit(Sender sender, long offset) {
+            boolean mayBeOld = offset < start || (offset >= oldMin && offset <= oldMax);
+            if (mayBeOld && !sender.waits && !(sender.isPull() && offset == start)) {
+                return false;
+            }
+            reset.release();
+            return commitAs(new Current(), sender, offset);
+        }
+
+        /** Once the client has fetched from the target, each poll commits from there. It may have fetched the rest from a slave. */
+        @Override
+        boolean mayHaveReached(long offset) {
+            return offset >= start && (offset != committed || offset <= Math.max(pulledTo, reset.queue.served()));
+        }
+    }
+
+    /** The client has only offsets from after the reset. */
+    private final class Current extends State {
+        /**
+         * A Java client without a free callback thread processes the response to an old long poll after request 220. It then commits that
+         * poll's offset throughout its replay, beyond all that it has fetched since, and must be sent back.
+         */
+        @Override
+        boolean commit(Sender sender, long offset) {
+            boolean isOldPollsOffset = wasSentRequest
+                    && reset.isFollowed()
+                    && offset > Math.max(pulledFrom, sender.isPull() ? NONE : reset.queue.served())
+                    // RocketMQ 4 counts one message for a pull that waits.
+                    && offset >= reset.reached - 1
+                    && offset <= Math.max(reset.reached, ownMax);
+            if (isOldPollsOffset) {
+                reset.endLongPollsWithin(0);
+            }
+            return !isOldPollsOffset || commitAs(new Untold(), sender, offset);
+        }
+    }
+
+    /** The client has continued from its own offset. */
+    private final class Ignoring extends State {
+        private final ResetSign sign;
+
+        Ignoring(boolean chooses) {
+            this.sign = chooses ? ResetSign.OWN_OFFSET : ResetSign.IGNORED;
+        }
+
+        @Override
+        long pull(Sender sender, long offset) {
+            if (offset == reset.target && jumpsTo(offset)) {
+                drainFrom(offset, true);
+            }
+            return NONE;
+        }
+
+        @Override
+        boolean commit(Sender sender, long offset) {
+            if (offset == reset.target) {
+                reset.pass(client, offset, false);
+            } else if (!reset.isLost()) {
+                reset.become(sign, client, offset);
+            }
+            return true;
+        }
+    }
+
+    /** Whether a pull does not continue the previous one. */
+    private boolean jumpsTo(long offset) {
+        return pulledFrom == NONE || offset < pulledFrom || offset > Math.max(pulledTo, reset.queue.served());
     }
 
     /** Whether the client was told, and will ask for its offset again whatever happens. It then gets the latest reset's. */
-    boolean willQuery() {
-        return state == State.TOLD
+    private boolean willQuery() {
+        return state instanceof Told
                 && asked == NONE
                 && client.language == Client.Language.JAVA
                 && client.style == Client.Style.PUSH;
     }
 
-    /** Whether further work at the client's own offset shows that it ignores the reset. Time alone shows nothing. */
-    boolean isOverdue(long nowNanos) {
-        boolean isSlow = wasSentRequest && client.language != Client.Language.OTHER && client.acceptsResetRequests();
-        return nowNanos - sinceNanos >= (isSlow ? REQUEST_GRACE_NANOS : GRACE_NANOS);
+    boolean isUntold() {
+        return state instanceof Untold;
     }
 
-    /** Whether a pull does not continue the previous one. */
-    boolean jumpsTo(long offset) {
-        return offset < pulledFrom || offset > pulledTo;
+    boolean isCurrent() {
+        return state instanceof Current;
     }
 
-    /**
-     * Returns whether a commit of a {@code PULLING} client is, or may be, from before the reset. Such a client fetches ahead of its
-     * application, so a commit of its old offset can also be the end of a quick replay. To store it too early would skip the replay, and
-     * never to store it would freeze the offset. If no later message has been fetched, it is stored once it has stood for longer
-     * than a working application needs.
-     */
-    boolean isOldCommit(long offset, long nowNanos) {
-        if (offset < sentTo || offset < oldMin || offset > oldMax) {
-            return offset < sentTo;
-        }
-        sinceNanos = offset == committed ? sinceNanos : nowNanos;
-        return offset > pulledTo || offset < pulledFrom || nowNanos - sinceNanos < OLD_COMMIT_NANOS;
+    /** Whether the client has committed the queue for so long without a query or a pull, so that only request 220 can reach it. */
+    boolean isUnreached(long nanos) {
+        return isUntold() && ((Untold) state).hasQueue && asked == NONE && reset.now() - state.sinceNanos >= nanos;
+    }
+
+    Client client() {
+        return client;
+    }
+
+    long idleNanos() {
+        return reset.now() - seenNanos;
+    }
+
+    /** Returns why the reset waits for this client, or null if it does not. */
+    @Nullable
+    ResetStatus awaited() {
+        ResetSign sign = state.whyBehind();
+        return sign != null && ownMax != NONE && client.link.isOpen()
+                ? new ResetStatus(sign, client, reset.target, committed)
+                : null;
     }
 }

@@ -1,26 +1,22 @@
 package io.tidemark.broker.sync.reset;
 
 import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.wire.ResetSign;
 import org.jspecify.annotations.Nullable;
 
 /** What an operator is told about the reset of one position. Immutable. */
 public final class ResetStatus {
-    /** How far the reset has got. */
-    public enum Kind {
-        WAITING,
-        /** A consumer that had a backlog has taken the target, but has not moved on. Its listener may be blocked in an old message. */
-        UNMOVED,
-        FOLLOWED,
-        LOST
-    }
-
-    public final Kind kind;
-
-    /** The consumer that is awaited or has lost the reset, if one is known. */
+    public final ResetSign sign;
     public final @Nullable Client client;
+    public final long target;
 
-    public ResetStatus(Kind kind, @Nullable Client client) {
-        this.kind = kind;
+    /** The client's own offset, or the group's before a reset that was followed; -1 if it is unknown. */
+    public final long offset;
+
+    public ResetStatus(ResetSign sign, @Nullable Client client, long target, long offset) {
+        this.sign = sign;
         this.client = client;
+        this.target = target;
+        this.offset = offset;
     }
 }

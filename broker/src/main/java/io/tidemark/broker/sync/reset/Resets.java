@@ -1,46 +1,53 @@
 package io.tidemark.broker.sync.reset;
 
-import static io.tidemark.broker.sync.reset.Reader.NONE;
+import static io.tidemark.broker.sync.reset.Reset.NONE;
 import static java.util.Collections.emptyMap;
 import static java.util.Collections.singletonMap;
 
 import io.tidemark.broker.sync.port.Broker;
-import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.Consumers;
 import io.tidemark.broker.sync.port.Environment;
-import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.port.Sender;
+import io.tidemark.broker.sync.reset.EnforcedReset.Origin;
 import io.tidemark.broker.sync.table.AdminChanges;
+import io.tidemark.broker.sync.table.EarlyRequests;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.AdminCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's resets, with one {@link Reset} for each position. Every reset enters here, whether it was made in Tidemark or at the broker, and
- * so does every query, pull and commit. Thread-safe. No method waits for Tidemark, and a row without a reset takes no lock.
+ * so does every query, pull, POP and commit. Thread-safe. No method waits for Tidemark, and a row without a reset takes no lock.
  */
 public final class Resets {
     /** The result of {@link #pull} for a pull that is served as it is. */
     public static final long SERVE = NONE;
 
-    static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** How long to wait for a consumer's other queues, because each request 220 is a pause. It commits them all every 5 s. */
+    private static final long GATHER_NANOS = TimeUnit.SECONDS.toNanos(6);
 
     public final EarlyRequests early;
 
-    private final BrokerOffsets offsets;
+    private final Broker broker;
     private final Consumers consumers;
-    private final MessageLog log;
-    private final ResetDelivery delivery;
     private final AdminChanges history;
     private final Environment environment;
     private final PluginLog logger;
@@ -54,15 +61,13 @@ public final class Resets {
 
     /** @param observes whether to change nothing, and only to report what becomes of the resets of admin tools */
     public Resets(Broker broker, boolean observes, AdminChanges history, Environment environment, PluginLog logger) {
-        this.offsets = broker.offsets();
+        this.broker = broker;
         this.consumers = broker.consumers();
-        this.log = broker.log();
-        this.delivery = new ResetDelivery(consumers);
         this.history = history;
         this.environment = environment;
         this.logger = logger;
         this.observes = observes;
-        this.early = new EarlyRequests(!observes);
+        this.early = new EarlyRequests(broker.offsets(), !observes);
         this.tickedNanos = environment.nanos();
     }
 
@@ -78,21 +83,15 @@ public final class Resets {
 
     /** Applies a reset that was made in Tidemark to an attached broker. */
     public synchronized void apply(String row, Map<Integer, Long> targets) {
-        delivery.begin(row, add(row, targets, Reset.Origin.TIDEMARK, row(row)), false, environment.nanos());
+        enforce(row, Rows.valid(broker.offsets().rows().get(row)), targets, Origin.TIDEMARK);
     }
 
     /** Rebuilds the resets that Tidemark holds. One that already waits here stays as it is, with the consumers that it has told. */
     public synchronized void load(String row, Map<Integer, Long> targets) {
         Map<Integer, Long> missing = new TreeMap<>(targets);
-        missing.entrySet().removeIf(target -> {
-            Reset known = find(row, target.getKey());
-            return known != null
-                    && known.isHeld()
-                    && known.state == Reset.State.WAITING
-                    && known.target == target.getValue();
-        });
+        forEach(row, reset -> missing.remove(reset.queue.id, reset.isHeld() && reset.waits() ? reset.target : NONE));
         if (!missing.isEmpty()) {
-            delivery.begin(row, add(row, missing, Reset.Origin.LOAD, emptyMap()), true, environment.nanos());
+            enforce(row, emptyMap(), missing, Origin.LOAD);
         }
     }
 
@@ -102,35 +101,59 @@ public final class Resets {
         if (targets.isEmpty() || !RowNames.isReplicated(row)) {
             return;
         }
-        Map<Integer, Reset> added = add(row, targets, Reset.Origin.BROKER, before);
-        // The commits of pull consumers, which ignore request 220, stay ordinary even if they reach the target.
-        if (consumers.usesServerSide() || consumers.registered(row).stream().anyMatch(Client::acceptsResetRequests)) {
-            added.values().forEach(reset -> reset.command = command);
+        if (observes) {
+            targets.forEach((queueId, target) ->
+                    add(new ObservedReset(queue(row, queueId), before.getOrDefault(queueId, NONE), target, command)));
+            listener.accept(row, targets);
+        } else {
+            enforce(row, before, targets, Origin.BROKER);
         }
-        delivery.adopt(row, added, observes, environment.nanos());
     }
 
     /** The records precede the table's change, so that a request that sees a target waits for the lock. */
-    private Map<Integer, Reset> add(
-            String row, Map<Integer, Long> targets, Reset.Origin origin, Map<Integer, Long> before) {
-        Map<Integer, Reset> resets = rows.computeIfAbsent(row, first -> new HashMap<>());
-        Map<Integer, Reset> added = new TreeMap<>();
+    private void enforce(String row, Map<Integer, Long> before, Map<Integer, Long> targets, Origin origin) {
+        List<EnforcedReset> added = new ArrayList<>();
         targets.forEach((queueId, target) -> {
-            long from = before.getOrDefault(queueId, NONE);
-            boolean hadBacklog = from == NONE || log.contains(RowNames.topic(row), queueId, from + 1, Long.MAX_VALUE);
-            long reached = Math.max(from, consumers.pulledTo(row, queueId));
-            Reset reset = new Reset(origin, from, target, reached, hadBacklog, observes, environment.nanos());
-            Reset earlier = resets.put(queueId, reset);
-            if (earlier != null) {
-                reset.succeed(earlier);
-            }
-            added.put(queueId, reset);
+            EnforcedReset earlier = (EnforcedReset) of(row).get(queueId);
+            added.add(new EnforcedReset(
+                    queue(row, queueId), before.getOrDefault(queueId, NONE), target, origin, earlier));
         });
-        if (!observes) {
-            targets.forEach((queueId, target) -> offsets.commit(row, queueId, target));
-        }
+        added.forEach(this::add);
+        targets.forEach((queueId, target) -> broker.offsets().commit(row, queueId, target));
         listener.accept(row, targets);
-        return added;
+        // RocketMQ has already assigned a tool's reset, or has sent it. POP consumers get only assigned resets.
+        if ((origin == Origin.BROKER && consumers.usesServerSide()) || consumers.assign(row, targets)) {
+            added.forEach(reset -> reset.queue.assigned());
+        }
+        for (Client client : consumers.requestable(row)) {
+            if (origin == Origin.BROKER) {
+                added.forEach(reset -> reset.reader(client).request());
+            } else if (origin == Origin.TIDEMARK) {
+                request(client, row, added, Reader::isUntold);
+            }
+        }
+        // A consumer on an idle queue would otherwise pull again only when its long poll times out.
+        targets.keySet().forEach(queueId -> consumers.endLongPolls(row, queueId));
+    }
+
+    /**
+     * Sends a client one request 220, as a stock broker without {@code useServerSideResetOffset} does.
+     *
+     * <p>If a rebalance that is in progress adds a queue that the request names, the Java client keeps two pull loops for it, and consumes
+     * every message twice until it restarts. Consumers rebalance when they connect. So only a new reset is sent to all consumers at once.
+     * After a load, and if it connects later, a consumer is sent only the queues that it commits without a query or a pull.
+     */
+    private void request(Client client, String row, List<EnforcedReset> resets, Predicate<Reader> isSelected) {
+        Map<Integer, Long> targets = new TreeMap<>();
+        for (EnforcedReset reset : resets) {
+            if (isSelected.test(reset.reader(client))) {
+                reset.reader(client).request();
+                targets.put(reset.queue.id, reset.target);
+            }
+        }
+        if (!targets.isEmpty()) {
+            consumers.sendReset(client, row, targets);
+        }
     }
 
     /**
@@ -139,215 +162,176 @@ public final class Resets {
      * @param substitute the offset that the response has in place of the table's, or null
      */
     public void query(Sender sender, String row, int queueId, @Nullable Long substitute) {
+        LongSupplier offset = () ->
+                substitute != null ? substitute : Rows.offset(broker.offsets().rows(), row, queueId);
         if (early.isRecording()) {
-            early.query(
-                    sender,
-                    row,
-                    queueId,
-                    storedOrNull(row, queueId),
-                    substitute != null ? substitute : stored(row, queueId));
+            early.of(row, queueId).query(sender, offset.getAsLong());
         }
-        if (rows.containsKey(row)) {
-            synchronized (this) {
-                Reset reset = findForRequest(row, queueId);
-                if (reset != null) {
-                    reset.query(sender, substitute != null ? substitute : stored(row, queueId), environment.nanos());
-                }
-            }
-        }
+        onRequest(sender, row, queueId, true, reset -> {
+            reset.query(sender, offset.getAsLong());
+            return true;
+        });
     }
 
     /** Returns the offset to which a pull must be redirected, or {@link #SERVE}. Its commit must then be passed to {@link #commit}. */
     public long pull(Sender sender, String row, int queueId, long offset, long messages) {
         if (early.isRecording()) {
-            early.pull(sender, row, queueId, storedOrNull(row, queueId), offset);
+            early.of(row, queueId).pull(sender, offset);
         }
-        if (!rows.containsKey(row)) {
-            return SERVE;
-        }
-        synchronized (this) {
-            Reset reset = findForRequest(row, queueId);
-            if (reset == null) {
-                return SERVE;
-            }
-            long now = environment.nanos();
-            Reset.State before = reset.state;
-            long redirect = reset.pull(sender, offset, messages, stored(row, queueId), isForced(reset), now);
-            if (observes) {
-                return SERVE;
-            }
-            // The machine has decided this pull, so RocketMQ must not.
-            if (!sender.lacksSubscription() || reset.state != Reset.State.WAITING) {
-                unassign(row, queueId, reset);
-            }
-            ResetDelivery.servedOldPull(reset, reset.reader(sender.client, now), now);
-            if (before == Reset.State.FOLLOWED && redirect != SERVE) {
-                logger.info(name(sender.client) + " has missed the reset of " + row + " queueId=" + queueId
-                        + ", and moves from offset=" + offset + " to offset=" + redirect);
-            } else if (before == Reset.State.LOST && reset.state != before) {
-                logger.info(name(sender.client) + " has followed the lost reset of " + row + " queueId=" + queueId
-                        + " after all");
+        return onRequest(sender, row, queueId, SERVE, reset -> {
+            long redirect = reset.pull(sender, offset, messages);
+            if (redirect != SERVE && reset.isFollowed()) {
+                logger.info(say(sender.client, "has missed", reset) + ", and moves from offset=" + offset
+                        + " to offset=" + redirect);
             }
             return redirect;
+        });
+    }
+
+    /** Returns whether to store a commit. A tool's offset replaces the reset, unless RocketMQ ignores it, as it would without the plug-in. */
+    public boolean commit(Sender sender, String row, int queueId, long offset) {
+        if (early.isRecording() && !early.of(row, queueId).commit(sender, offset)) {
+            return false;
+        }
+        return onRequest(sender, row, queueId, true, reset -> {
+            if (sender.kind == Sender.Kind.TOOL && !reset.isForced()) {
+                reset.queue.unassign();
+                remove(reset);
+            }
+            return sender.kind == Sender.Kind.TOOL || reset.commit(sender, offset);
+        });
+    }
+
+    /** Passes a request to the position's reset. RocketMQ alone delivers that of a static topic, whose requests name other queues. */
+    private <T> T onRequest(Sender sender, String row, int queueId, T otherwise, Function<Reset, T> event) {
+        if (!rows.containsKey(row) || consumers.isStatic(row)) {
+            return otherwise;
+        }
+        synchronized (this) {
+            Reset reset = of(row).get(queueId);
+            if (reset == null || !catchUp(reset)) {
+                return otherwise;
+            }
+            boolean wasLost = reset.isLost();
+            T result = event.apply(reset);
+            if (wasLost && !reset.isLost()) {
+                logger.info(say(sender.client, "has followed", reset) + " after all");
+            } else if (!wasLost && reset.isLost()) {
+                reportLoss(sender.client, reset, reset.status().offset);
+            }
+            return result;
         }
     }
 
-    /** Returns whether to store a commit. */
-    public boolean commit(Sender sender, String row, int queueId, long offset) {
-        if (early.isRecording() && !early.commit(sender, row, queueId, storedOrNull(row, queueId), offset)) {
-            return false;
-        }
-        if (!rows.containsKey(row)) {
-            return true;
-        }
-        synchronized (this) {
-            Reset reset = findForRequest(row, queueId);
-            if (reset == null) {
-                return true;
-            }
-            if (sender.kind == Sender.Kind.TOOL) {
-                // The tool's offset replaces the reset, unless RocketMQ ignores it, as it would without the plug-in.
-                if (!isForced(reset)) {
-                    unassign(row, queueId, reset);
-                    remove(row, queueId);
-                }
-                return true;
-            }
-            Reset.Commit decision = reset.commit(
-                    sender, offset, consumers.pulledTo(row, queueId), isForced(reset), environment.nanos());
-            if (reset.state != Reset.State.WAITING) {
-                unassign(row, queueId, reset);
-            }
-            if (decision == Reset.Commit.LOSES) {
-                reportLoss(sender.client, row, queueId, reset.target, offset);
-            }
-            return decision != Reset.Commit.DROP;
+    private static String say(Client client, String verb, Reset reset) {
+        return "the consumer " + (client.id == null ? "" : client.id + " ") + "at " + client.link.address() + " " + verb
+                + " the reset of " + reset.queue.row + " queueId=" + reset.queue.id;
+    }
+
+    private void reportLoss(Client client, Reset reset, long offset) {
+        logger.warn(say(client, "has ignored", reset) + " to offset=" + reset.target + ", and continues at offset="
+                + offset);
+        String row = reset.queue.row;
+        String reason = "reset lost: the consumer kept its own offset (reset=lost)";
+        AdminCommand loss = new AdminCommand(AdminCommand.Kind.REWIND, client.link.host(), reason, environment.newId());
+        try (AdminChanges.Request request = history.begin(row::equals)) {
+            request.set(loss, row, singletonMap(reset.queue.id, reset.target), singletonMap(reset.queue.id, offset));
         }
     }
 
     /** Reports a POP request. */
     public void pop(String row) {
         if (rows.containsKey(row)) {
-            synchronized (this) {
-                rows.getOrDefault(row, emptyMap()).values().forEach(reset -> reset.hasPop = true);
-            }
+            forEach(row, Reset::pop);
         }
     }
 
-    private void reportLoss(Client client, String row, int queueId, long target, long offset) {
-        logger.warn(name(client) + " has ignored the reset of " + row + " queueId=" + queueId + " to offset=" + target
-                + ", and continues at offset=" + offset + "; stop the group's consumers, and reset it again");
-        AdminCommand loss = new AdminCommand(
-                AdminCommand.Kind.REWIND,
-                client.link.host(),
-                "reset lost: the consumer kept its own offset (reset=lost)",
-                environment.newId());
-        try (AdminChanges.Request request = history.begin(row::equals)) {
-            request.set(loss, row, singletonMap(queueId, target), singletonMap(queueId, offset));
-        }
-    }
-
-    private static String name(Client client) {
-        return "the consumer " + (client.id == null ? "" : client.id + " ") + "at " + client.link.address();
-    }
-
-    /**
-     * Returns the admin tool's command that a consumer's commit carries out, or null for an ordinary commit. That matters on an observer,
-     * whose table only such a commit moves to the target, or moves back there.
-     */
+    /** Returns the admin tool's command that a consumer's commit carries out on an observer, or null for an ordinary commit. */
     public @Nullable AdminCommand carriedOutBy(String row, int queueId, long before, long after) {
-        if (!rows.containsKey(row)) {
+        if (!observes || !rows.containsKey(row)) {
             return null;
         }
         synchronized (this) {
-            Reset reset = find(row, queueId);
-            if (reset == null || reset.target != after) {
-                return null;
-            }
-            AdminCommand command = reset.command;
-            reset.command = null;
-            return observes && (!consumers.usesServerSide() || after < before) ? command : null;
+            ObservedReset reset = (ObservedReset) of(row).get(queueId);
+            return reset == null ? null : reset.carriedOutBy(before, after);
         }
     }
 
-    /**
-     * Copies a row of the broker's table. On an observer, the pull that is told of a skip still stores its old offset. That is no
-     * rewind, so the copy has the skip's target for as long as the consumer may need to commit that.
-     */
+    /** Copies a row of the broker's table for Tidemark. */
     public SortedMap<Integer, Long> read(String row, @Nullable Map<Integer, Long> live) {
         if (!observes || !rows.containsKey(row)) {
             return Rows.valid(live);
         }
         synchronized (this) {
             SortedMap<Integer, Long> copy = Rows.valid(live);
-            rows.getOrDefault(row, emptyMap()).forEach((queueId, reset) -> {
-                if (reset.command != null
-                        && consumers.usesServerSide()
-                        && environment.nanos() - reset.sinceNanos < Reader.GRACE_NANOS) {
-                    copy.computeIfPresent(
-                            queueId, (id, offset) -> offset >= reset.from ? Math.max(offset, reset.target) : offset);
-                }
-            });
+            of(row).forEach((id, reset) -> copy.computeIfPresent(id, (same, at) -> ((ObservedReset) reset).toCopy(at)));
             return copy;
         }
     }
 
     /** Whether Tidemark must keep holding a position. */
     public synchronized boolean isHeld(String row, int queueId) {
-        Reset reset = find(row, queueId);
-        return reset != null && reset.isHeld();
+        Reset reset = of(row).get(queueId);
+        return reset != null && reset.isHeld() && reset.queue.stored() >= 0;
     }
 
     /** Returns the state of each reset, by row name and queue id. */
     public synchronized Map<String, Map<Integer, ResetStatus>> statuses() {
         Map<String, Map<Integer, ResetStatus>> statuses = new HashMap<>();
-        forEach((row, queueId, reset) -> statuses.computeIfAbsent(row, first -> new HashMap<>())
-                .put(queueId, reset.status(stored(row, queueId), environment.nanos())));
+        rows.forEach((row, resets) -> resets.forEach((queueId, reset) ->
+                statuses.computeIfAbsent(row, first -> new HashMap<>()).put(queueId, reset.status())));
         return statuses;
     }
 
-    /** Sends what is due, and frees the records that are over. Ends no reset. */
+    /** Sends what is due, and frees the records that are over. */
     public synchronized void tick() {
-        long now = environment.nanos();
-        if (now - tickedNanos < TICK_NANOS) {
-            return;
+        if (environment.nanos() - tickedNanos >= TICK_NANOS) {
+            tickedNanos = environment.nanos();
+            rows.keySet().forEach(this::tick);
         }
-        tickedNanos = now;
-        forEach((row, queueId, reset) -> {
-            if (reset.isExpired(stored(row, queueId), now)) {
-                remove(row, queueId);
+    }
+
+    private void tick(String row) {
+        List<EnforcedReset> waiting = new ArrayList<>();
+        forEach(row, reset -> {
+            if (!reset.tick()) {
+                remove(reset);
+            } else if (reset instanceof EnforcedReset && reset.waits()) {
+                waiting.add((EnforcedReset) reset);
             }
         });
-        if (!observes) {
-            rows.forEach((row, resets) -> delivery.tick(row, resets, now));
+        for (Client client : consumers.requestable(row)) {
+            if (waiting.stream().anyMatch(reset -> reset.reader(client).isUnreached(GATHER_NANOS))) {
+                request(client, row, waiting, reader -> reader.isUnreached(0));
+            }
         }
     }
 
     /** Forgets a position's reset, because a later change has replaced it. */
     public synchronized void cancel(String row, int queueId) {
-        Reset reset = rows.getOrDefault(row, emptyMap()).get(queueId);
+        Reset reset = of(row).get(queueId);
+        // RocketMQ still delivers an admin tool's reset, as it would without the plug-in.
+        if (reset instanceof EnforcedReset && ((EnforcedReset) reset).origin != Origin.BROKER) {
+            reset.queue.unassign();
+        }
         if (reset != null) {
-            // RocketMQ still delivers an admin tool's reset, as it would without the plug-in.
-            if (reset.origin != Reset.Origin.BROKER) {
-                unassign(row, queueId, reset);
-            }
-            remove(row, queueId);
+            remove(reset);
         }
     }
 
     /** Forgets the resets of a row that has been replaced. */
     public synchronized void cancel(String row) {
-        new ArrayList<>(rows.getOrDefault(row, emptyMap()).keySet()).forEach(queueId -> cancel(row, queueId));
+        new ArrayList<>(of(row).keySet()).forEach(queueId -> cancel(row, queueId));
     }
 
     /** Forgets all resets, because the broker's role has changed. */
     public synchronized void cancelAll() {
-        forEach((row, queueId, reset) -> cancel(row, queueId));
+        rows.keySet().forEach(this::cancel);
     }
 
     /** Forgets the resets that Tidemark holds for the next master. */
     public synchronized void cancelHeld() {
-        forEach((row, queueId, reset) -> cancelHeld(row, queueId));
+        rows.forEach((row, resets) -> new ArrayList<>(resets.keySet()).forEach(queueId -> cancelHeld(row, queueId)));
     }
 
     /** Forgets a position's reset if Tidemark holds it. */
@@ -357,86 +341,35 @@ public final class Resets {
         }
     }
 
-    private interface Visitor {
-        void visit(String row, int queueId, Reset reset);
+    /** The event may remove the reset that it gets. */
+    private synchronized void forEach(String row, Consumer<Reset> event) {
+        new ArrayList<>(of(row).values()).stream().filter(this::catchUp).forEach(event);
     }
 
-    /** The visitor may remove the reset that it gets. */
-    private void forEach(Visitor visitor) {
-        rows.forEach((row, resets) -> {
-            for (int queueId : new ArrayList<>(resets.keySet())) {
-                Reset reset = find(row, queueId);
-                if (reset != null) {
-                    visitor.visit(row, queueId, reset);
-                }
-            }
-        });
-    }
-
-    /** Returns a position's reset, after it has caught up with what the broker does without a request that the plug-in sees. */
-    private @Nullable Reset find(String row, int queueId) {
-        Reset reset = rows.getOrDefault(row, emptyMap()).get(queueId);
-        long stored = reset == null ? NONE : stored(row, queueId);
-        if (reset == null || stored < 0) {
-            // The topic or group was deleted, and the reset must not apply to a new one of the same name.
-            cancel(row, queueId);
-            return null;
+    /** Returns false if the topic or group was deleted. The reset must not apply to a new one of the same name. */
+    private boolean catchUp(Reset reset) {
+        if (reset.queue.stored() < 0) {
+            cancel(reset.queue.row, reset.queue.id);
+            return false;
         }
-        if (reset.isAssigned && !consumers.isAssigned(row, queueId)) {
-            reset.isAssigned = false;
-            reset.wasTakenUnseen = true;
-        }
-        // A proxy in local mode sends no POP request. Its group has never pulled, or moves without a pull.
-        if (reset.state == Reset.State.WAITING
-                && reset.wasTakenUnseen
-                && (consumers.isStatic(row)
-                        || (!reset.hasPullers()
-                                && (reset.hasPop
-                                        || consumers.pulledTo(row, queueId) < 0
-                                        || (!observes && stored > Math.max(reset.target, reset.reached)))))) {
-            reset.popped(environment.nanos());
-        }
-        return reset;
+        reset.catchUp();
+        return true;
     }
 
-    /** Also repairs the table if a commit that was in flight has overwritten a target that waits. */
-    private @Nullable Reset findForRequest(String row, int queueId) {
-        Reset reset = consumers.isStatic(row) ? null : find(row, queueId);
-        if (reset != null && !observes && reset.state == Reset.State.WAITING && stored(row, queueId) != reset.target) {
-            offsets.commit(row, queueId, reset.target);
-        }
-        return reset;
+    private ResetQueue queue(String row, int queueId) {
+        return new ResetQueue(broker, environment, row, queueId);
     }
 
-    /** Whether a stock broker would redirect the position's next pull, and ignore its commits until then. */
-    private boolean isForced(Reset reset) {
-        return reset.isAssigned && reset.origin != Reset.Origin.LOAD && consumers.usesServerSide();
+    private void add(Reset reset) {
+        rows.computeIfAbsent(reset.queue.row, first -> new HashMap<>()).put(reset.queue.id, reset);
     }
 
-    private void unassign(String row, int queueId, Reset reset) {
-        if (reset.isAssigned && !observes) {
-            reset.isAssigned = false;
-            consumers.unassign(row, queueId);
-        }
+    private void remove(Reset reset) {
+        of(reset.queue.row).remove(reset.queue.id);
+        rows.remove(reset.queue.row, emptyMap());
     }
 
-    private void remove(String row, int queueId) {
-        rows.computeIfPresent(row, (name, resets) -> {
-            resets.remove(queueId);
-            return resets.isEmpty() ? null : resets;
-        });
-    }
-
-    private Map<Integer, Long> row(String row) {
-        return Rows.valid(offsets.rows().get(row));
-    }
-
-    private long stored(String row, int queueId) {
-        return Rows.offset(offsets.rows(), row, queueId);
-    }
-
-    private @Nullable Long storedOrNull(String row, int queueId) {
-        long offset = stored(row, queueId);
-        return offset < 0 ? null : offset;
+    private Map<Integer, Reset> of(String row) {
+        return rows.getOrDefault(row, emptyMap());
     }
 }

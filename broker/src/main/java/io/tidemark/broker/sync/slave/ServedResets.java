@@ -2,8 +2,8 @@ package io.tidemark.broker.sync.slave;
 
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.Lineage;
-import io.tidemark.broker.sync.reset.EarlyRequests;
 import io.tidemark.broker.sync.table.Commits;
+import io.tidemark.broker.sync.table.EarlyRequests;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;

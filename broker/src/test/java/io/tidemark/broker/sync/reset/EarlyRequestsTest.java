@@ -3,6 +3,8 @@ package io.tidemark.broker.sync.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.port.Sender;
+import io.tidemark.broker.sync.table.EarlyRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

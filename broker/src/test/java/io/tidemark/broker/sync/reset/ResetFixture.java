@@ -4,9 +4,13 @@ import io.tidemark.broker.sync.FakeBroker;
 import io.tidemark.broker.sync.FakeConsumers;
 import io.tidemark.broker.sync.TermFixture;
 import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.port.Sender;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.wire.AdminCommand;
+import io.tidemark.broker.wire.QueueCause;
+import io.tidemark.broker.wire.ResetSign;
 import java.util.Map;
+import java.util.Objects;
 
 /** Plays the requests of clients to a broker's {@link Resets}. Queue 0 of the group starts at 200, and has 1,000 messages. */
 abstract class ResetFixture extends TermFixture {
@@ -121,6 +125,12 @@ abstract class ResetFixture extends TermFixture {
         resets.tick();
     }
 
+    ResetSign sign() {
+        return Objects.requireNonNull(
+                        Objects.requireNonNull(resets.statuses().get(ROW)).get(0))
+                .sign;
+    }
+
     boolean isHeld() {
         return resets.isHeld(ROW, 0);
     }
@@ -128,6 +138,17 @@ abstract class ResetFixture extends TermFixture {
     /** Returns the status like {@code WAITING a}, or "none". */
     String status() {
         ResetStatus status = resets.statuses().getOrDefault(ROW, Map.of()).get(0);
-        return status == null ? "none" : status.kind + (status.client == null ? "" : " " + status.client.link.host());
+        return status == null ? "none" : describe(status);
+    }
+
+    private static String describe(ResetStatus status) {
+        QueueCause cause = status.sign.cause;
+        if (cause == QueueCause.RESET_FOLLOWED) {
+            return "FOLLOWED";
+        }
+        String state = cause == null || status.sign == ResetSign.UNMOVED || status.sign == ResetSign.DRAINING
+                ? status.sign.name()
+                : cause.name().substring("RESET_".length());
+        return state + (status.client == null ? "" : " " + status.client.link.host());
     }
 }

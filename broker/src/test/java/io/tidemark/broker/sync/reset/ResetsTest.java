@@ -3,6 +3,8 @@ package io.tidemark.broker.sync.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.port.Sender;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -230,6 +232,7 @@ class ResetsTest extends ResetFixture {
         resets.pop(ROW);
         assertThat(status()).isEqualTo("WAITING");
         consumers.unassign(ROW, 0);
+        passSeconds(1);
         assertThat(status()).isEqualTo("FOLLOWED");
         assertThat(isHeld()).isFalse();
     }
@@ -241,7 +244,63 @@ class ResetsTest extends ResetFixture {
         reset(100);
         consumers.unassign(ROW, 0);
         broker.commit(ROW, 0, stored);
+        passSeconds(1);
         assertThat(status()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPopGroupFollowsWhoeverHadTheQueueBefore(boolean wasRedirected) {
+        Client stuck = push("a");
+        reset(900);
+        commit(stuck, 200);
+        if (wasRedirected) {
+            pull(stuck, 232);
+        }
+        close(stuck);
+        resets.pop(ROW);
+        consumers.unassign(ROW, 0);
+        broker.commit(ROW, 0, 950);
+
+        assertThat(query(unregistered("monitor", false))).isEqualTo(950);
+        assertThat(isHeld()).isFalse();
+    }
+
+    @Test
+    void aLocalProxysPopsMoveTheTableOnceNoCommitCanBeInFlight() {
+        reset(100);
+        commit(push("a"), 200);
+        passSeconds(1);
+        consumers.unassign(ROW, 0);
+        broker.commit(ROW, 0, 132);
+        passSeconds(1);
+
+        assertThat(stored()).isEqualTo(132);
+        assertThat(status()).isEqualTo("FOLLOWED");
+    }
+
+    @Test
+    void aWaitingResetForgetsTheConnectionsOfAMonitor() {
+        reset(100);
+        Client first = unregistered("monitor", false);
+        query(first);
+        close(first);
+        WeakReference<Client.Link> link = new WeakReference<>(first.link);
+        first = null;
+        passSeconds(600);
+        System.gc();
+
+        assertThat(link.get()).isNull();
+        assertThat(status()).isEqualTo("WAITING");
+    }
+
+    @Test
+    void aCancellationLeavesTheOffsetThatHasReplacedTheReset() {
+        reset(100);
+        broker.commit(ROW, 0, 50);
+        resets.cancel(ROW);
+
+        assertThat(stored()).isEqualTo(50);
     }
 
     @Test
@@ -251,6 +310,7 @@ class ResetsTest extends ResetFixture {
         assertThat(pull(push("a"), 200)).isEqualTo(SERVED);
         assertThat(status()).isEqualTo("WAITING");
         consumers.unassign(ROW, 0);
+        passSeconds(1);
         assertThat(status()).isEqualTo("FOLLOWED");
     }
 

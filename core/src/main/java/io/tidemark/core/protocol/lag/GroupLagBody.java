@@ -100,13 +100,27 @@ public record GroupLagBody(
      * What has become of a position's latest reset.
      *
      * @param state the {@linkplain ResetState#token token} of the state
-     * @param client the id of the consumer that is awaited or has lost the reset; null, like its address, if it is unknown
+     * @param client the id of the consumer that the observation is about; null, like its address, if it is unknown
+     * @param observation the {@linkplain ResetObservation#token token} of what the broker has seen; null, like the offsets, if it has not said
+     * @param from the group's offset before a reset that a consumer has pulled from
+     * @param consumerOffset the offset of its own that the consumer has committed or chosen
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Reset(
-            String state, @Nullable String client, @Nullable String clientAddress) {
+            String state,
+            @Nullable String client,
+            @Nullable String clientAddress,
+            @Nullable String observation,
+            @Nullable Long target,
+            @Nullable Long from,
+            @Nullable Long consumerOffset) {
         public Reset {
             Objects.requireNonNull(state, "state");
+        }
+
+        /** Returns a reset of which the broker has reported no observation. */
+        public static Reset of(ResetState state, @Nullable String client, @Nullable String clientAddress) {
+            return new Reset(state.token(), client, clientAddress, null, null, null, null);
         }
     }
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param reads ordered like {@code rows}
  * @param filters by {@code topic@group}, the filters of consumers that do not agree on one
  * @param turns null if no message has waited for long, or the plug-in is of 0.7.0 or earlier
+ * @param resets ordered like {@code rows}; empty if the plug-in is of 0.8.0 or earlier
  * @param catalog null if the plug-in is of 0.8.0 or earlier, or the catalog did not fit
  */
 public record QueueDetails(
@@ -31,6 +32,7 @@ public record QueueDetails(
         Map<String, List<Read>> reads,
         Map<String, List<String>> filters,
         @Nullable QueueTurns turns,
+        Map<String, List<Reset>> resets,
         @Nullable BrokerCatalog catalog) {
     /** The first byte. No topic in a row's key can contain it. */
     static final char MARK = '@';
@@ -39,7 +41,7 @@ public record QueueDetails(
     private static final int TEXT_LENGTH_MAX = 255;
     private static final int FILTERS_MAX = 16;
 
-    /** Creates details without turns and without a catalog. */
+    /** Creates details without turns, resets and a catalog. */
     public QueueDetails(
             boolean truncated,
             Map<String, Long> readable,
@@ -48,7 +50,7 @@ public record QueueDetails(
             Map<String, List<Cause>> causes,
             Map<String, List<Read>> reads,
             Map<String, List<String>> filters) {
-        this(truncated, readable, groups, rows, causes, reads, filters, null, null);
+        this(truncated, readable, groups, rows, causes, reads, filters, null, Map.of(), null);
     }
 
     /**
@@ -87,6 +89,14 @@ public record QueueDetails(
      */
     public record Position(
             int queueId, long expired, @Nullable Client client) {}
+
+    /**
+     * A position's latest reset.
+     *
+     * @param observation the {@linkplain ResetObservation#code code} of what the broker has seen of it
+     * @param offset the consumer's own offset, or the group's before a reset that was followed; -1 if it is unknown
+     */
+    public record Reset(int queueId, long observation, long target, long offset) {}
 
     /** The consumer that has a queue. Either part is "" if it is unknown. */
     public record Client(String id, String address) {}
@@ -128,7 +138,8 @@ public record QueueDetails(
                 out.varint(position.client() == null ? 0 : clients.indexOf(position.client()) + 1);
             }
         });
-        boolean hasReads = !reads.isEmpty() || !filters.isEmpty() || turns != null || catalog != null;
+        boolean hasResets = !resets.isEmpty() || catalog != null;
+        boolean hasReads = !reads.isEmpty() || !filters.isEmpty() || turns != null || hasResets;
         if (!causes.isEmpty() || hasReads) {
             out.varint(causes.size());
             causes.forEach((key, queues) -> {
@@ -143,14 +154,31 @@ public record QueueDetails(
         if (hasReads) {
             encodeReads(out);
         }
-        if (turns != null || catalog != null) {
+        if (turns != null || hasResets) {
             Objects.requireNonNullElse(turns, new QueueTurns(Map.of(), Map.of(), false))
                     .encode(out);
+        }
+        if (hasResets) {
+            encodeResets(out);
         }
         if (catalog != null) {
             catalog.encode(out);
         }
         return out.toBytes();
+    }
+
+    private void encodeResets(BodyWriter out) {
+        out.varint(resets.size());
+        resets.forEach((key, queues) -> {
+            out.text(key);
+            out.varint(queues.size());
+            for (Reset reset : queues) {
+                out.varint(reset.queueId());
+                out.varint(reset.observation());
+                out.varint(reset.target());
+                out.varint(reset.offset() + 1);
+            }
+        });
     }
 
     private void encodeReads(BodyWriter out) {
@@ -223,8 +251,14 @@ public record QueueDetails(
                 at -> at.byQueueId(queueId -> new Read(queueId, at.number("pulled"), at.number("kind"))));
         Map<String, List<String>> filters = reader.byName(reader.count("filters"), QueueDetails::readFilters);
         QueueTurns turns = reader.in().position() >= end ? null : QueueTurns.decode(reader);
+        Map<String, List<Reset>> resets = reader.in().position() >= end
+                ? Map.of()
+                : reader.byName(
+                        reader.count("resets"),
+                        at -> at.byQueueId(queueId -> new Reset(
+                                queueId, at.number("observation"), at.number("target"), at.number("offset") - 1)));
         BrokerCatalog catalog = reader.in().position() >= end ? null : BrokerCatalog.decode(reader);
-        return new QueueDetails(truncated, readable, groups, rows, causes, reads, filters, turns, catalog);
+        return new QueueDetails(truncated, readable, groups, rows, causes, reads, filters, turns, resets, catalog);
     }
 
     private static List<String> readFilters(ReportReader reader) {

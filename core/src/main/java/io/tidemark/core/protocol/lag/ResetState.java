@@ -11,7 +11,11 @@ public enum ResetState {
     WAITING(LagCause.RESET_WAITING.code()),
     LOST(LagCause.RESET_LOST.code()),
     /** No cause has this code, so nodes up to 0.7.0 ignore it. */
-    FOLLOWED(14);
+    FOLLOWED(14),
+    /** An application has pulled from the new offset, and has then jumped to one of its own. Only an observation gives this state. */
+    CHOSEN(-1),
+    /** The broker cannot tell whether the consumer has jumped to the new offset. Only an observation gives this state. */
+    UNKNOWN(-1);
 
     private final int code;
 

@@ -6,6 +6,7 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueDetails;
+import io.tidemark.core.protocol.lag.ResetObservation;
 import io.tidemark.core.protocol.lag.ResetState;
 import io.tidemark.server.lag.LagStanding;
 import io.tidemark.server.lag.PositionLag;
@@ -81,9 +82,27 @@ record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
         QueueDetails.Client client = state == ResetState.FOLLOWED || row.isUnknown()
                 ? null
                 : row.details().client(queueId);
+        String id = client == null || client.id().isEmpty() ? null : client.id();
+        String address = client == null || client.address().isEmpty() ? null : client.address();
+        QueueDetails.Reset reported = row.isUnknown() ? null : row.details().observedReset(queueId);
+        ResetObservation seen = reported == null ? null : ResetObservation.ofCode(reported.observation());
+        // The report of a held position may be about an earlier reset.
+        if (reported == null
+                || seen == null
+                || seen.state() != state
+                || (row.offsets().held(i) && reported.target() != row.offsets().offset(i))) {
+            return GroupLagBody.Reset.of(state, id, address);
+        }
+        Long offset = reported.offset() < 0 ? null : reported.offset();
+        boolean isFrom = state == ResetState.FOLLOWED || seen == ResetObservation.UNMOVED;
+        boolean isAnonymous = seen == ResetObservation.NO_CONSUMER || seen == ResetObservation.NOT_SUBSCRIBED;
         return new GroupLagBody.Reset(
                 state.token(),
-                client == null || client.id().isEmpty() ? null : client.id(),
-                client == null || client.address().isEmpty() ? null : client.address());
+                isAnonymous ? null : id,
+                isAnonymous ? null : address,
+                seen.token(),
+                reported.target(),
+                isFrom ? offset : null,
+                isFrom ? null : offset);
     }
 }

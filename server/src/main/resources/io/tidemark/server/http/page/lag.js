@@ -97,10 +97,12 @@ export function statusOf(item) {
     return reported;
 }
 
+const RESET_NOTES = new Map([["followed", "reset followed"], ["chosen", "application chose its offset"], ["unknown", "reset's effect unknown"]]);
+
 /** Returns the table cell with the status of a group or position. */
 export function statusCell(item) {
     const {text, sign, note} = statusOf(item);
-    const reset = item.held ? "reset waiting" : item.reset?.state === "followed" ? "reset followed" : "";
+    const reset = item.held ? "reset waiting" : RESET_NOTES.get(item.reset?.state) ?? "";
     return {text, sign, note: [note, reset].filter((part) => part !== "").join(", ")};
 }
 

@@ -60,6 +60,7 @@ class TurnRequestsTest {
                 Map.of(ROW, List.of(new QueueDetails.Read(0, 50, QueueDetails.Read.BLOCKED))),
                 Map.of(),
                 turns,
+                Map.of(),
                 null);
         QueueReportBody report = new QueueReportBody(
                 false,

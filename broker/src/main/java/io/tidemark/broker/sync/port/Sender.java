@@ -1,6 +1,5 @@
-package io.tidemark.broker.sync.reset;
+package io.tidemark.broker.sync.port;
 
-import io.tidemark.broker.sync.port.Client;
 import org.jspecify.annotations.Nullable;
 
 /** The sender of one query, pull or commit. Each request is classified once, here, and all hooks use the result. Immutable. */
@@ -22,6 +21,8 @@ public final class Sender {
         /** A push consumer's, which the broker serves only if it knows the group's subscription. */
         PLAIN,
         LITE,
+        /** A lite pull consumer's first after it has asked for both ends of the queue, as {@code seek} does. */
+        SEEK,
         /** One with its own subscription and a commit, as a proxy or a Go client sends it. */
         STANDALONE,
         /** One with its own subscription and no commit, as {@code DefaultMQPullConsumer} sends it. */
@@ -32,7 +33,7 @@ public final class Sender {
     public final Client client;
 
     /** Whether the sender of a commit waits for the response. */
-    final boolean waits;
+    public final boolean waits;
 
     /** Null for other requests. */
     private final @Nullable Pull pull;
@@ -56,9 +57,12 @@ public final class Sender {
      * @param wasLookedUp whether the connection has asked the broker about this offset, as it does for a seek
      */
     public static Sender ofPull(Client client, Pull pull, boolean wasLookedUp) {
-        boolean chooses =
-                client.style != Client.Style.PUSH && (pull == Pull.MANUAL || (pull == Pull.LITE && wasLookedUp));
-        return new Sender(chooses ? Kind.CHOOSER : kindOfConsumer(client), client, false, pull);
+        boolean chooses = pull == Pull.MANUAL || pull == Pull.SEEK || (pull == Pull.LITE && wasLookedUp);
+        return new Sender(
+                chooses && client.style != Client.Style.PUSH ? Kind.CHOOSER : kindOfConsumer(client),
+                client,
+                false,
+                pull);
     }
 
     /**
@@ -81,7 +85,15 @@ public final class Sender {
         return mayBeTool(client, !waits);
     }
 
-    boolean isPull() {
+    public boolean chooses() {
+        return kind == Kind.CHOOSER;
+    }
+
+    public boolean isSeek() {
+        return pull == Pull.SEEK;
+    }
+
+    public boolean isPull() {
         return pull != null;
     }
 
@@ -91,12 +103,12 @@ public final class Sender {
     }
 
     /** Whether the sender is a chooser, or may turn out to be one. Only its heartbeat shows that a lite pull consumer subscribes. */
-    boolean mayChoose() {
-        return kind == Kind.CHOOSER || (pull == Pull.LITE && !client.isRegistered());
+    public boolean mayChoose() {
+        return chooses() || (pull == Pull.LITE && !client.isRegistered());
     }
 
     /** Whether the broker may reject this pull, because the group's subscription has not arrived yet. */
-    boolean lacksSubscription() {
+    public boolean lacksSubscription() {
         return pull == Pull.PLAIN && !client.isRegistered();
     }
 
