@@ -3,6 +3,7 @@ package io.tidemark.broker.sync.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.port.Sender;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,7 @@ class OwnOffsetsTest extends ResetFixture {
         Client a = prefetched();
         passSeconds(5);
         commit(a, 200);
-        passSeconds(19);
+        passSeconds(14);
         assertThat(commit(a, 200)).isEqualTo(100);
         passSeconds(1);
         assertThat(commit(a, 200)).isEqualTo(200);
@@ -74,28 +75,30 @@ class OwnOffsetsTest extends ResetFixture {
     }
 
     @Test
-    void aSkipOfAnIdleLitePullConsumerIsHeldUntilItMovesOn() {
+    void aSkipOfAnIdleLitePullConsumerIsHeldForTwentySecondsAndOutlastsItsOldCommits() {
         Client a = lite("a");
         reset(1_000);
         pull(a, 200);
         pull(a, 1_000);
-        passSeconds(3_600);
-        assertThat(commit(a, 200)).isEqualTo(1_000);
-        assertThat(isHeld()).isTrue();
 
-        commit(a, 1_001);
-        assertThat(isHeld()).isFalse();
+        for (int seconds = 0; seconds < 3_600; seconds += 5) {
+            assertThat(commit(a, 200)).isEqualTo(1_000);
+            assertThat(isHeld()).isEqualTo(seconds < 20);
+            assertThat(status()).isEqualTo(seconds < 20 ? "DRAINING" : "FOLLOWED");
+            passSeconds(5);
+        }
+        assertThat(commit(a, 1_001)).isEqualTo(1_001);
     }
 
     @Test
-    void anOldCommitBeforeLaterMessagesIsNeverTheEndOfTheReplay() {
+    void aCommitBeforeLaterMessagesIsDoubtedForTwentySecondsToo() {
         Client a = prefetched();
         pull(a, 210);
-        commit(a, 200);
-        passSeconds(3_600);
+        assertThat(isHeld()).isFalse();
         assertThat(commit(a, 200)).isEqualTo(100);
         assertThat(status()).isEqualTo("UNMOVED a");
-        assertThat(isHeld()).isTrue();
+        passSeconds(20);
+        assertThat(commit(a, 200)).isEqualTo(200);
     }
 
     @Test
@@ -159,6 +162,8 @@ class OwnOffsetsTest extends ResetFixture {
         load(100);
         Client job = job();
         pull(job, 100);
+        assertThat(status()).isEqualTo("DRAINING");
+        pull(job, 132);
         assertThat(status()).isEqualTo("FOLLOWED");
         assertThat(commit(job, 120)).isEqualTo(120);
     }

@@ -3,6 +3,7 @@ package io.tidemark.broker.sync.reset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.port.Sender;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,7 +88,7 @@ class ResetRequestsTest extends ResetFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"JAVA, WAITING a", "OTHER, FOLLOWED"})
+    @CsvSource({"JAVA, WAITING a", "OTHER, DRAINING"})
     void onlyAClientThatDoesNotQueryFollowsWithAPull(Client.Language language, String status) {
         Client a = connect("a", Client.Style.PUSH, language);
         reset(100);
