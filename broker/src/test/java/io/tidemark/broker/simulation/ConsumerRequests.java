@@ -5,8 +5,9 @@ import io.tidemark.broker.sync.FakeConsumers;
 import io.tidemark.broker.sync.OffsetQuery;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.Client;
+import io.tidemark.broker.sync.port.Sender;
+import io.tidemark.broker.sync.reset.ResetStatus;
 import io.tidemark.broker.sync.reset.Resets;
-import io.tidemark.broker.sync.reset.Sender;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.wire.AdminCommand;
 import java.util.Map;
@@ -34,6 +35,11 @@ record ConsumerRequests(SimulatedBroker broker) {
 
     boolean hasLoaded() {
         return plugin().token() != 0;
+    }
+
+    /** Returns what the broker says of the resets of its only row with any, by queue id. */
+    Map<Integer, ResetStatus> statuses() {
+        return plugin().events().resets().statuses().values().stream().findAny().orElse(Map.of());
     }
 
     long stored(Position position) {
@@ -123,14 +129,16 @@ record ConsumerRequests(SimulatedBroker broker) {
     }
 
     /** Passes the offset at which a POP starts, and commits the messages that it returns. */
-    void pop(Position position, LongConsumer start) {
+    void pop(Position position, boolean isLocal, LongConsumer start) {
         Runnable serve = () -> {
-            plugin().events().beforePop(position.row());
+            if (!isLocal) {
+                plugin().events().beforePop(position.row());
+            }
             long offset = Objects.requireNonNullElse(broker.consumers.take(position), stored(position));
             broker.tables.putOwn(position, Math.max(offset, Math.min(end(position), offset + 1)), broker.store);
             start.accept(offset);
         };
-        if (!plugin().events().delay(delayed(serve))) {
+        if (isLocal || !plugin().events().delay(delayed(serve))) {
             serve.run();
         }
     }

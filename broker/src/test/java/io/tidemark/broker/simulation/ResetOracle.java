@@ -1,6 +1,8 @@
 package io.tidemark.broker.simulation;
 
 import io.tidemark.broker.simulation.RunningConsumer.Offset;
+import io.tidemark.broker.sync.reset.ResetStatus;
+import io.tidemark.broker.wire.ResetSign;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -32,7 +34,11 @@ final class ResetOracle {
         /** A master has served without Tidemark, and has ended. The next one cannot tell where the offsets in its file come from. */
         RESTART_WITHOUT_TIDEMARK,
         /** A client handles a second request 220 for a queue. As on a stock broker, that can repeat what it has read since the first. */
-        SECOND_REQUEST
+        SECOND_REQUEST,
+        /** A consumer has given up its queue within 30 s of a commit that Tidemark does not have. Its successor repeats messages. */
+        EARLY_STOP,
+        /** Two masters have followed each other before either had copied the reset's offsets. The second says so in a notice. */
+        DIVERGED
     }
 
     private static final class Reset {
@@ -63,6 +69,8 @@ final class ResetOracle {
 
         boolean isOver;
 
+        final ResetStatements statements = new ResetStatements();
+
         Reset(int id, long target, long millis, @Nullable SimulatedBroker tools) {
             this.id = id;
             this.target = target;
@@ -85,6 +93,9 @@ final class ResetOracle {
         }
     }
 
+    /** A broker that has a reset has seen a consumer at an offset that descends from this reset, from an earlier one, or from none. */
+    record Sighting(int reset, int ancestor, SimulatedBroker broker) {}
+
     /** Since when a lite pull consumer has repeated a commit, counted from its last redirection. */
     private record Repeated(Offset commit, long sinceMillis) {}
 
@@ -97,6 +108,7 @@ final class ResetOracle {
 
     private final ResetSimulation site;
     private final World world;
+    private final FrozenOffsets frozen;
     private final Map<Position, Reset> latest = new HashMap<>();
     private final Map<RunningConsumer.Queue, Repeated> repeats = new HashMap<>();
 
@@ -117,10 +129,12 @@ final class ResetOracle {
     ResetOracle(ResetSimulation site) {
         this.site = site;
         this.world = site.world;
+        this.frozen = new FrozenOffsets(world);
     }
 
     void reset(Position position, long target, @Nullable SimulatedBroker tools) {
         latest.put(position, new Reset(world.newId(), target, world.millis, tools));
+        frozen.forgive();
     }
 
     /** Must be called after each slice of time. */
@@ -152,6 +166,28 @@ final class ResetOracle {
                         || (reset.wasTakenOnSlave && !reset.wasToldLate)
                         || !world.tidemark.isHeld(position);
                 commit.isDurable = isKnown && commit.broker.equals(route) && isSteadySince(commit.millis);
+            }
+        });
+    }
+
+    /** Checks both invariants. Must be called after each step and slice. */
+    void check() {
+        SimulatedBroker master = serving;
+        if (master == null || !isSettled()) {
+            frozen.forgive();
+            latest.values().forEach(reset -> reset.statements.committer = null);
+            return;
+        }
+        frozen.check();
+        Map<Integer, ResetStatus> statuses = latest.isEmpty() ? Map.of() : new ConsumerRequests(master).statuses();
+        latest.forEach((position, reset) -> {
+            ResetStatus status = statuses.get(position.queueId());
+            String objection = status == null || status.target != reset.target
+                    ? null
+                    : reset.statements.objection(status, master, site);
+            if (status != null && objection != null) {
+                world.fail(new Violation(
+                        Violation.Kind.FALSE_STATEMENT, position + " is " + status.sign + ", but " + objection));
             }
         });
     }
@@ -238,17 +274,62 @@ final class ResetOracle {
         return reset.millis < broker.startMillis || (reset.takenOn != null && !reset.takenOn.equals(broker));
     }
 
-    /** Takes a pull of a consumer that keeps its own offsets. Once it reads from the target, it is where the operator wants it. */
-    void dissenterPulls(Position position, long offset) {
-        Reset reset = latest.get(position);
-        if (reset != null && offset == reset.target) {
-            reset.isOver = true;
+    /**
+     * Takes a pull that was served. Once a consumer that keeps its own offsets reads from the target, it is where the operator wants it.
+     *
+     * @param stored the master's offset before the pull
+     */
+    void served(
+            SimulatedBroker broker, RunningConsumer consumer, RunningConsumer.Queue queue, Offset from, long stored) {
+        Reset reset = latest.get(queue.position);
+        if (reset == null) {
+            return;
+        }
+        ResetStatements statements = reset.statements;
+        boolean isAtTarget = from.value() == reset.target;
+        reset.isOver |= consumer.kind.dissents() && isAtTarget;
+        boolean passes = hasPassed(reset, queue, from, broker) && statements.hasFetchedBefore;
+        statements.hasPassed |= passes;
+        statements.hasJumped |= from.reset() == reset.id || (isAtTarget && !passes);
+        statements.hasRead |= from.reset() == reset.id || reset.descendants.contains(from.value());
+        ResetStatus status = new ConsumerRequests(broker).statuses().get(queue.position.queueId());
+        boolean isKnown = status != null && status.target == reset.target;
+        if (from.value() < reset.target && isKnown) {
+            statements.hasFetchedBefore = true;
+            queue.before = new Sighting(reset.id, from.reset(), broker);
+        }
+        Sighting reading = new Sighting(reset.id, reset.id, broker);
+        if (queue.hasSought) {
+            statements.sought.add(from.value());
+            boolean leaves = reading.equals(queue.reading) && !isAtTarget && stored == reset.target;
+            statements.leftOn = leaves ? broker : null;
+        } else if (from.reset() == reset.id) {
+            statements.leftOn = null;
+            queue.reading = isKnown ? reading : queue.reading;
+        }
+    }
+
+    /** Whether a consumer has been before the target since the reset, and has reached this offset from there by itself. */
+    private static boolean hasPassed(Reset reset, RunningConsumer.Queue queue, Offset offset, SimulatedBroker broker) {
+        return offset.value() >= reset.target && new Sighting(reset.id, offset.reset(), broker).equals(queue.before);
+    }
+
+    void left(RunningConsumer.Queue queue) {
+        if (frozen.left(queue)
+                && queue.memory != null
+                && serving != null
+                && new ConsumerRequests(serving).stored(queue.position) != queue.memory.value()) {
+            exemptions.merge(Exemption.EARLY_STOP, 1, Integer::sum);
         }
     }
 
     void popped(ConsumerRequests broker, Position position, long offset) {
         Reset reset = latest.get(position);
         if (reset != null && starts(broker.broker(), position, offset).reset() == reset.id) {
+            reset.statements.hasRead = true;
+            reset.statements.hasJumped = true;
+            reset.statements.leftOn = null;
+            frozen.committed(position, null, broker.stored(position), true, true);
             store(reset, broker, broker.stored(position));
         }
     }
@@ -295,6 +376,30 @@ final class ResetOracle {
         boolean isStored = broker.stored(queue.position) == commit.value();
         world.trace(() ->
                 consumer + " commits " + commit + " of " + queue.position + (isStored ? "" : ", which is dropped"));
+        boolean passes = hasPassed(reset, queue, commit, broker.broker())
+                && (commit.value() > reset.target || consumer.kind.dissents());
+        boolean isProgress = passes || commit.reset() == reset.id;
+        frozen.committed(
+                queue.position,
+                queue,
+                commit.value(),
+                passes || new Sighting(reset.id, reset.id, broker.broker()).equals(queue.reading),
+                isProgress);
+        ResetStatus status = broker.statuses().get(queue.position.queueId());
+        if (status != null && status.target == reset.target) {
+            reset.statements.committer = commit.value() == reset.target ? reset.statements.committer : consumer.link();
+            queue.before = commit.value() < reset.target
+                    ? new Sighting(reset.id, commit.reset(), broker.broker())
+                    : queue.before;
+        }
+        // A consumer that queries and commits has continued, wherever it pulls.
+        reset.statements.hasRead |= commit.reset() == reset.id;
+        reset.statements.hasJumped |= commit.reset() == reset.id;
+        if (passes && isStored && !reset.isOver) {
+            // The consumer is past the messages that it was to skip. Another has followed the reset, or the broker must
+            // say so.
+            reset.isOver = reset.takenOn != null || (status != null && status.sign == ResetSign.UNSEEN);
+        }
         if (commit.reset() == reset.id) {
             reset.descendants.add(commit.value());
             if (isStored && queue.isDropped) {
@@ -305,6 +410,8 @@ final class ResetOracle {
             }
             return;
         }
+        // An application may leave a reset that it, or another consumer, has read from.
+        reset.isOver |= consumer.kind.assigns() && isStored && reset.takenOn != null;
         long reached = reset.commits.isEmpty() ? reset.target : reset.commits.get(reset.commits.size() - 1).offset;
         if (reset.takenOn != null
                 && reached == commit.value()
@@ -341,11 +448,15 @@ final class ResetOracle {
 
     /** Takes a warning in a broker's log. */
     void warned(String message) {
+        if (message.startsWith("notice=diverged")) {
+            latest.values().forEach(reset -> exempt(reset, Exemption.DIVERGED));
+        }
         boolean isLoss = message.contains("has ignored the reset");
         if (!isLoss && !message.startsWith("notice=dropped-changes")) {
             return;
         }
-        if (isLoss ? !hadDissenter : !hadOutage && !hadDissenter) {
+        boolean hasPassed = latest.values().stream().anyMatch(reset -> reset.statements.hasFetchedBefore);
+        if (isLoss ? !hadDissenter && !hasPassed : !hadOutage && !hadDissenter) {
             world.fail(new Violation(Violation.Kind.FALSE_NOTICE, message));
         }
         latest.forEach((position, reset) -> {

@@ -21,11 +21,14 @@ record ResetScript(ResetSetup setup, List<Step> steps) {
             Action.PRODUCE,
             Action.START_CONSUMER,
             Action.START_CONSUMER,
+            Action.SWITCH,
             Action.STOP_CONSUMER,
             Action.KILL_CONSUMER,
             Action.RECONNECT,
             Action.BLOCK,
+            Action.SLOW_DOWN,
             Action.UNBLOCK,
+            Action.PREFER_SLAVE,
             Action.QUERY,
             Action.STOP_BROKER,
             Action.KILL_BROKER,
@@ -39,9 +42,7 @@ record ResetScript(ResetSetup setup, List<Step> steps) {
         ResetSetup setup = new ResetSetup(
                 pick(List.of(Setup.Replication.NONE, Setup.Replication.MANUAL, Setup.Replication.CONTROLLER), random),
                 release,
-                kind == RunningConsumer.Kind.POP && release == ResetSetup.Release.V4_9
-                        ? RunningConsumer.Kind.PUSH
-                        : kind,
+                kind.pops() && release == ResetSetup.Release.V4_9 ? RunningConsumer.Kind.PUSH : kind,
                 release == ResetSetup.Release.SERVER_SIDE || random.nextInt(4) != 0 ? 0 : 7,
                 bug);
         List<Step> steps = new ArrayList<>();
@@ -88,7 +89,7 @@ record ResetScript(ResetSetup setup, List<Step> steps) {
                         ? 5 * random.nextInt(21)
                         : action == Action.PRODUCE ? 1 + random.nextInt(20) : random.nextInt(10)));
         if (random.nextInt(5) != 0) {
-            steps.add(new Step(Action.PASS, 1 + random.nextInt(pick(List.of(10, 70, 250), random))));
+            steps.add(new Step(Action.PASS, 1 + random.nextInt(pick(List.of(10, 10, 70, 70, 250, 250, 700), random))));
         }
     }
 
@@ -134,15 +135,14 @@ record ResetScript(ResetSetup setup, List<Step> steps) {
     /** Returns a part of the script that fails in the same way, and from which no single step can be removed. */
     ResetScript minimal() {
         Optional<Violation.Kind> failure = failure();
+        ResetScript least = this;
         for (int at = steps.size() - 1; at >= 0; at--) {
-            List<Step> fewer = new ArrayList<>(steps);
+            List<Step> fewer = new ArrayList<>(least.steps);
             fewer.remove(at);
             ResetScript smaller = new ResetScript(setup, fewer);
-            if (smaller.failure().equals(failure)) {
-                return smaller.minimal();
-            }
+            least = smaller.failure().equals(failure) ? smaller : least;
         }
-        return this;
+        return least.equals(this) ? this : least.minimal();
     }
 
     /** Returns the script, its steps with the plug-in's log, and the violation. */

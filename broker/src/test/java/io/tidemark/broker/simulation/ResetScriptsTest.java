@@ -47,7 +47,23 @@ class ResetScriptsTest {
                 ResetSetup.Bug.NONE, "NONE V4_9 SEEKING 0: START_CONSUMER 8, PASS 22, STOP_BROKER, RESET 15"),
         A_POP_GROUP_IS_RESET_DURING_A_FAILOVER(
                 ResetSetup.Bug.NONE,
-                "CONTROLLER SERVER_SIDE POP 0: START_CONSUMER, PASS 50, KILL_BROKER, RESET 25, PROMOTE, PASS 50");
+                "CONTROLLER SERVER_SIDE POP 0: START_CONSUMER, PASS 50, KILL_BROKER, RESET 25, PROMOTE, PASS 50"),
+        A_STUCK_PUSH_GROUP_CHANGES_TO_POP(
+                ResetSetup.Bug.NONE,
+                "NONE SERVER_SIDE PUSH 0: START_CONSUMER, BLOCK, PRODUCE 60, PASS 50, RESET 100, PASS 60, SWITCH 3, PRODUCE 20, PASS 400"),
+        A_SLOW_LITE_PULL_GROUP_IS_SKIPPED_TO_THE_END(
+                ResetSetup.Bug.NONE,
+                "NONE SERVER_SIDE LITE_PULL 0: START_CONSUMER, SLOW_DOWN, PRODUCE 60, PASS 50, RESET 100, PASS 100, UNBLOCK, PASS 500"),
+        A_SLOW_LITE_PULL_GROUP_IS_REWOUND_TWICE(
+                ResetSetup.Bug.NONE,
+                "NONE SERVER_SIDE LITE_PULL 0: START_CONSUMER, PASS 150, SLOW_DOWN, RESET 75, PASS 50, RESET_BY_TOOL 25, PASS 9, UNBLOCK, PASS 500"),
+        A_JOB_SEEKS_AFTER_ITS_FIRST_PULL(
+                ResetSetup.Bug.NONE, "NONE SERVER_SIDE LATE_SEEKING 0: RESET 20, PASS 50, START_CONSUMER 8"),
+        A_TOLD_CONSUMER_REPLAYS_FROM_THE_SLAVE(
+                ResetSetup.Bug.NONE, "MANUAL V4_9 ORDERLY 0: START_CONSUMER 5, RESET 40, PREFER_SLAVE 5"),
+        A_CONSUMER_READS_ALL_THAT_IT_WAS_TO_SKIP(
+                ResetSetup.Bug.NONE,
+                "NONE CLIENT_SIDE IGNORING 7: PRODUCE 30, RESET 10, PASS 1, RESET 100, START_CONSUMER 2");
 
         /** The defect with which the script fails as it is written. */
         final ResetSetup.Bug bug;
@@ -66,7 +82,7 @@ class ResetScriptsTest {
         ResetScript written = ResetScript.parse(example.text);
         ResetSetup setup = written.setup();
         for (ResetSetup.Release release : ResetSetup.Release.values()) {
-            if (release == ResetSetup.Release.V4_9 && setup.kind() == RunningConsumer.Kind.POP) {
+            if (release == ResetSetup.Release.V4_9 && setup.kind().pops()) {
                 continue;
             }
             ResetScript script = new ResetScript(

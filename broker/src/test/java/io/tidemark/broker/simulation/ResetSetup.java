@@ -30,6 +30,11 @@ record ResetSetup(Setup.Replication replication, Release release, RunningConsume
         OLD_COMMIT_COUNTS
     }
 
+    /** Returns a kind of consumer, or a push consumer if the release lacks that kind. */
+    RunningConsumer.Kind supported(RunningConsumer.Kind wanted) {
+        return wanted.pops() && release == Release.V4_9 ? RunningConsumer.Kind.PUSH : wanted;
+    }
+
     ResetSetup with(Bug other) {
         return new ResetSetup(replication, release, kind, otherPauses, other);
     }

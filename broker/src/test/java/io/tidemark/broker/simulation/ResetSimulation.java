@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ResetSimulation {
     static final String GROUP = Position.FROM_FIRST;
     private static final List<Position> POSITIONS = Position.ofGroup(GROUP);
+    private static final List<RunningConsumer.Kind> KINDS = List.of(RunningConsumer.Kind.values());
     private static final int FIRST_MESSAGES = 40;
 
     /** Longer than a heartbeat, a rebalance and the grace period of a consumer that ignores a reset. */
@@ -35,12 +36,18 @@ final class ResetSimulation {
         RESET_BY_TOOL,
         /** Also restarts a consumer that runs. The amount is also its heartbeat's delay in seconds, and ten times it its seek in percent. */
         START_CONSUMER,
+        /** Stops all consumers, and starts one of the kind with this number, which the group keeps. */
+        SWITCH,
         STOP_CONSUMER,
         KILL_CONSUMER,
         /** The consumer's connection closes, and its next heartbeat is late. */
         RECONNECT,
         BLOCK,
+        SLOW_DOWN,
+        /** Also ends a slowdown. */
         UNBLOCK,
+        /** The consumer reads its backlog from the slave, also while the master runs. */
+        PREFER_SLAVE,
         /** A monitoring tool reads the offsets. */
         QUERY,
         STOP_BROKER,
@@ -56,12 +63,14 @@ final class ResetSimulation {
     final World world;
     final ResetOracle oracle;
     private final Map<Integer, RunningConsumer> consumers = new TreeMap<>();
+    private RunningConsumer.Kind kind;
     private final Client monitor =
             new Client(new FakeConsumers.Link("monitor", false), null, Client.Style.UNKNOWN, Client.Language.JAVA);
 
     /** Starts a site whose group has read half of its messages. */
     ResetSimulation(ResetSetup setup, @Nullable List<String> trace) {
         this.setup = setup;
+        this.kind = setup.kind();
         this.world = new World(
                 setup.replication() == Setup.Replication.NONE ? Setup.PLAIN : Setup.PLAIN.with(setup.replication()),
                 trace);
@@ -86,11 +95,22 @@ final class ResetSimulation {
         return broker.isMaster() || setup.replication() != Setup.Replication.CONTROLLER;
     }
 
+    /** Returns the broker that serves a pull. */
+    ConsumerRequests pullsFrom(ConsumerRequests route, boolean prefersSlave, Position position, long offset) {
+        return world.brokers().stream()
+                .filter(broker -> prefersSlave && broker.isSlave() && servesPulls(broker))
+                .map(ConsumerRequests::new)
+                .filter(slave -> slave.end(position) > offset + ConsumerRequests.BATCH)
+                .findFirst()
+                .orElse(route);
+    }
+
     /** @throws Violation if the plug-in breaks a promise */
     void play(List<Step> steps) {
         for (Step step : steps) {
             world.trace(step::toString);
             play(step.action, step.amount);
+            oracle.check();
             world.throwIfFailed();
         }
         finish();
@@ -110,7 +130,18 @@ final class ResetSimulation {
             }
             case RESET -> resetInTidemark(amount);
             case RESET_BY_TOOL -> resetByTool(amount);
-            case START_CONSUMER -> startConsumer(amount, setup.kind());
+            case START_CONSUMER -> startConsumer(amount, kind);
+            case SWITCH -> {
+                List.of(0, 1).forEach(slot -> stopConsumer(slot, amount % 2 == 0));
+                kind = setup.supported(KINDS.get(amount % KINDS.size()));
+                startConsumer(amount, kind);
+            }
+            case SLOW_DOWN, PREFER_SLAVE -> {
+                if (consumer != null) {
+                    consumer.isSlow |= action == Action.SLOW_DOWN;
+                    consumer.prefersSlave |= action == Action.PREFER_SLAVE;
+                }
+            }
             case STOP_CONSUMER, KILL_CONSUMER -> stopConsumer(amount, action == Action.STOP_CONSUMER);
             case RECONNECT -> {
                 if (consumer != null) {
@@ -144,6 +175,7 @@ final class ResetSimulation {
 
     private static void block(RunningConsumer consumer, boolean isBlocked) {
         consumer.isBlocked = isBlocked;
+        consumer.isSlow &= isBlocked;
         consumer.queues.values().forEach(queue -> queue.isStuck = isBlocked);
     }
 
@@ -152,6 +184,7 @@ final class ResetSimulation {
             consumers.values().forEach(RunningConsumer::run);
             world.passSlice();
             oracle.passed();
+            oracle.check();
         }
     }
 
@@ -175,7 +208,7 @@ final class ResetSimulation {
 
     private void startConsumer(int amount, RunningConsumer.Kind kind) {
         // A job that assigns its queues has them all.
-        int slot = kind == RunningConsumer.Kind.SEEKING ? 0 : amount;
+        int slot = kind.assigns() ? 0 : amount;
         stopConsumer(slot, true);
         RunningConsumer consumer = new RunningConsumer(this, kind, 10 * amount);
         consumers.put(slot % 2, consumer);
@@ -230,7 +263,7 @@ final class ResetSimulation {
         pass(10 * (FINALE_SECONDS + 10 * setup.otherPauses()) / 2);
         consumers.values().forEach(oracle::requireFollowed);
         List.of(0, 1).forEach(slot -> stopConsumer(slot, false));
-        startConsumer(0, setup.kind() == RunningConsumer.Kind.POP ? setup.kind() : RunningConsumer.Kind.PUSH);
+        startConsumer(0, kind.pops() ? kind : RunningConsumer.Kind.PUSH);
         pass(70 + world.masterHost.store.queue(POSITIONS.get(0)).size());
         world.throwIfFailed();
         for (Position position : POSITIONS) {

@@ -3,13 +3,15 @@ package io.tidemark.broker.simulation;
 import io.tidemark.broker.simulation.ConsumerRequests.Pulled;
 import io.tidemark.broker.sync.FakeConsumers;
 import io.tidemark.broker.sync.port.Client;
-import io.tidemark.broker.sync.reset.Sender;
+import io.tidemark.broker.sync.port.Sender;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     private static final int REBALANCE_MILLIS = 20_000;
     private static final int LONG_POLL_MILLIS = 15_000;
     private static final int RETRY_MILLIS = 3_000;
+    private static final int SLOW_MILLIS = 2_000;
     private static final int CACHE_MAX = 24;
 
     enum Kind {
@@ -33,17 +36,29 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         /** A redirected pull moves only the next pull. Commits follow the application on two timers. Ignores request 220. */
         LITE_PULL,
         POP,
+        /** A POP consumer behind a proxy in local mode, which calls the broker without a request. */
+        LOCAL_POP,
         /** A lite pull job that assigns its queues, and seeks to an offset of its own. */
         SEEKING,
+        /** The same job without a pause between the two calls, so that it first pulls once from its group's offset. */
+        LATE_SEEKING,
         /** A push consumer that acts on neither a redirected pull nor request 220. */
         IGNORING;
 
         boolean dissents() {
-            return this == SEEKING || this == IGNORING;
+            return assigns() || this == IGNORING;
         }
 
         boolean isLite() {
-            return this == LITE_PULL || this == SEEKING;
+            return this == LITE_PULL || assigns();
+        }
+
+        boolean assigns() {
+            return this == SEEKING || this == LATE_SEEKING;
+        }
+
+        boolean pops() {
+            return this == POP || this == LOCAL_POP;
         }
     }
 
@@ -54,6 +69,13 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     static final class Queue {
         final Position position;
         final Deque<Offset> cache = new ArrayDeque<>();
+
+        /** The cache as the Java client indexes it. A message that was fetched twice is in it once. */
+        final TreeMap<Long, Offset> unfinished = new TreeMap<>();
+
+        /** The offset after the message that was last added to that index. */
+        @Nullable
+        Offset indexEnd;
 
         /** The next pull; null until the query's response. */
         @Nullable
@@ -67,6 +89,15 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         @Nullable
         Offset memory;
 
+        /** Where the consumer was last seen to read from a reset's target, and where to be before one. */
+        ResetOracle.@Nullable Sighting reading;
+
+        ResetOracle.@Nullable Sighting before;
+
+        /** Whether a seek is due after the next pull, or has just been made. */
+        boolean willSeek;
+
+        boolean hasSought;
         boolean isAsking;
         boolean isStuck;
 
@@ -90,6 +121,12 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     /** Whether the application has stopped taking messages. */
     boolean isBlocked;
 
+    /** Whether it needs 2 s for a message, and so fills its cache. */
+    boolean isSlow;
+
+    /** Whether it pulls from a slave while it has a backlog there, as with {@code slaveReadEnable}. */
+    boolean prefersSlave;
+
     /** How long the consumer needs to send a heartbeat to a new broker. */
     int heartbeatMillis;
 
@@ -105,8 +142,12 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     /** The requests that wait for their pause. */
     private final Deque<Request> requests = new ArrayDeque<>();
 
+    /** The queues whose last response has suggested the slave. That outlasts a rebalance. */
+    private final Set<Position> sentToSlave = new HashSet<>();
+
     private @Nullable ConsumerRequests broker;
     private FakeConsumers.Link link;
+    private FakeConsumers.@Nullable Link soughtOn;
     private long connectedMillis;
     private boolean isRegistered;
     private List<Client> knownGroup = List.of();
@@ -129,7 +170,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
 
     private Client client() {
         ResetSetup.Bug bug = site.setup.bug();
-        Client.Style style = kind == Kind.SEEKING && bug != ResetSetup.Bug.SEEK_UNSEEN
+        Client.Style style = kind.assigns() && bug != ResetSetup.Bug.SEEK_UNSEEN
                 ? Client.Style.ASSIGNING
                 : kind.isLite() ? Client.Style.PULL : Client.Style.PUSH;
         boolean isJava = kind != Kind.IGNORING && bug != ResetSetup.Bug.PAUSES_UNKNOWN;
@@ -149,7 +190,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
             broker.broker().consumers.registered.add(client());
         }
         boolean mayPull = handleRequests();
-        if (kind == Kind.POP) {
+        if (kind.pops()) {
             pop();
             return;
         }
@@ -206,6 +247,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         if (isClean) {
             queues.values().forEach(this::commit);
         }
+        queues.values().forEach(oracle::left);
         queues.clear();
         disconnect();
     }
@@ -217,7 +259,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         List<String> ids = group.stream().map(client -> "" + client.id).sorted().toList();
         for (Position position : Position.ofGroup(ResetSimulation.GROUP)) {
             Queue queue = queues.get(position.queueId());
-            boolean isOwn = kind == Kind.SEEKING
+            boolean isOwn = kind.assigns()
                     || (ids.isEmpty()
                             ? queue != null
                             : ids.get(position.queueId() % ids.size()).equals(id));
@@ -231,6 +273,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
 
     private void giveUp(Queue queue) {
         commit(queue);
+        oracle.left(queue);
         queues.remove(queue.position.queueId());
     }
 
@@ -275,6 +318,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     private static void drop(Queue queue) {
         queue.isDropped = true;
         queue.cache.clear();
+        queue.unfinished.clear();
     }
 
     private void restart(SimulatedBroker sender, Queue queue, long offset) {
@@ -284,9 +328,13 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     }
 
     private void consume(Queue queue, long age) {
-        Offset message = queue.isStuck || (isBlocked && kind != Kind.PUSH) ? null : queue.cache.poll();
-        if (message != null) {
-            queue.consumed = new Offset(message.value + 1, message.reset);
+        boolean isBusy = queue.isStuck || (isBlocked && kind != Kind.PUSH) || (isSlow && age % SLOW_MILLIS != 0);
+        Offset message = isBusy ? null : queue.cache.poll();
+        if (message != null && !queue.unfinished.isEmpty()) {
+            queue.unfinished.remove(message.value);
+            queue.consumed = queue.unfinished.isEmpty()
+                    ? queue.indexEnd
+                    : queue.unfinished.firstEntry().getValue();
         }
         boolean commitsNow = kind.isLite() ? !isBlocked && age % COMMIT_MILLIS == World.SLICE_MILLIS : message != null;
         if (commitsNow && queue.consumed != null) {
@@ -318,9 +366,10 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     private void ask(ConsumerRequests from, Queue queue) {
         queue.isAsking = true;
         if (kind == Kind.SEEKING) {
-            queue.next = new Offset(from.end(queue.position) * (long) seekPercent / 100, 0);
+            seek(from, queue);
             return;
         }
+        queue.willSeek = kind == Kind.LATE_SEEKING;
         from.query(client(), queue.position, offset -> {
             if (from.equals(broker) && queue.equals(queues.get(queue.position.queueId()))) {
                 queue.next = oracle.starts(from.broker(), queue.position, offset);
@@ -329,28 +378,51 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         });
     }
 
-    private void pull(ConsumerRequests from, Queue queue, Offset next) {
-        boolean wasLookedUp = kind == Kind.SEEKING
-                && connectedMillis - startMillis <= World.SLICE_MILLIS
-                && site.setup.bug() != ResetSetup.Bug.SEEK_UNSEEN;
-        Sender sender = Sender.ofPull(client(), kind.isLite() ? Sender.Pull.LITE : Sender.Pull.PLAIN, wasLookedUp);
+    private void seek(ConsumerRequests from, Queue queue) {
+        queue.cache.clear();
+        queue.unfinished.clear();
+        queue.pollEndMillis = -1;
+        queue.willSeek = false;
+        queue.hasSought = true;
+        queue.next = new Offset(from.end(queue.position) * (long) seekPercent / 100, 0);
+        queue.consumed = kind == Kind.LATE_SEEKING ? queue.next : null;
+        soughtOn = link;
+    }
+
+    private void pull(ConsumerRequests master, Queue queue, Offset next) {
+        ConsumerRequests from =
+                site.pullsFrom(master, sentToSlave.contains(queue.position), queue.position, next.value);
+        boolean wasLookedUp = link.equals(soughtOn) && site.setup.bug() != ResetSetup.Bug.SEEK_UNSEEN;
+        Sender.Pull form = !kind.isLite()
+                ? Sender.Pull.PLAIN
+                : wasLookedUp && queue.hasSought ? Sender.Pull.SEEK : Sender.Pull.LITE;
+        Sender sender = Sender.ofPull(client(), form, wasLookedUp);
+        long stored = master.stored(queue.position);
         Offset commit = kind.isLite() || from.broker().isSlave() ? null : queue.memory;
         Pulled pulled = from.pull(
                 sender,
-                kind.isLite(),
+                kind.isLite() || !from.equals(master),
                 queue.position,
                 next.value,
                 commit == null ? ConsumerRequests.NO_COMMIT : commit.value);
+        if (pulled.status() == Pulled.Status.FOUND || pulled.status() == Pulled.Status.EMPTY) {
+            oracle.served(from.broker(), this, queue, next, stored);
+        }
+        queue.hasSought = false;
+        sentToSlave.remove(queue.position);
+        if (prefersSlave && pulled.status() == Pulled.Status.FOUND) {
+            sentToSlave.add(queue.position);
+        }
         if (commit != null && pulled.status() != Pulled.Status.REJECTED) {
             oracle.committed(from, this, queue, commit);
-        }
-        if (kind.dissents() && pulled.status() != Pulled.Status.MOVED && pulled.status() != Pulled.Status.REJECTED) {
-            oracle.dissenterPulls(queue.position, next.value);
         }
         if (pulled.status() == Pulled.Status.EMPTY) {
             queue.pollEndMillis = now() + LONG_POLL_MILLIS;
         } else {
             receive(from, queue, next, pulled);
+        }
+        if (queue.willSeek) {
+            seek(master, queue);
         }
     }
 
@@ -359,6 +431,9 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
             case FOUND -> {
                 for (long offset = next.value; offset < pulled.next() && !queue.isDropped; offset++) {
                     queue.cache.add(new Offset(offset, next.reset));
+                    if (queue.unfinished.put(offset, new Offset(offset, next.reset)) == null) {
+                        queue.indexEnd = new Offset(offset + 1, next.reset);
+                    }
                 }
                 queue.next = new Offset(pulled.next(), next.reset);
             }
@@ -399,11 +474,15 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
 
     private void pop() {
         ConsumerRequests from = broker;
-        if (from != null && from.broker().isMaster() && !isBlocked) {
+        if (from != null && from.broker().isMaster() && !isBlocked && (kind == Kind.POP || from.hasLoaded())) {
             for (Position position : Position.ofGroup(ResetSimulation.GROUP)) {
-                from.pop(position, offset -> oracle.popped(from, position, offset));
+                from.pop(position, kind == Kind.LOCAL_POP, offset -> oracle.popped(from, position, offset));
             }
         }
+    }
+
+    FakeConsumers.Link link() {
+        return link;
     }
 
     @Override

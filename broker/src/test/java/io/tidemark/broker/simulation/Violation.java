@@ -14,6 +14,8 @@ final class Violation extends RuntimeException {
         RESET_NOT_FOLLOWED,
         /** A reset or delete made in Tidemark was applied again, or after the group had moved on without the plug-in. */
         STALE_RESET,
+        /** Tidemark's offset does not follow a group that reads on after a reset. */
+        FROZEN,
         /** A request or a delivery has waited for too long, or was rejected without cause. */
         UNAVAILABLE,
         OBSERVER_INTERFERES,
@@ -27,6 +29,8 @@ final class Violation extends RuntimeException {
         // Promise 3: never unprotected in silence.
         FALSE_NOTICE,
         MISSING_NOTICE,
+        /** A broker says of a reset what it has not seen. */
+        FALSE_STATEMENT,
         /** A failover after PROTECTED was not protected, or a healed site is not PROTECTED. */
         FALSE_FORECAST,
 
