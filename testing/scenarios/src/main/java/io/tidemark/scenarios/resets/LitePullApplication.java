@@ -6,7 +6,9 @@ import io.tidemark.scenarios.rocketmq.NameServer;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +45,10 @@ final class LitePullApplication implements AutoCloseable {
     }
 
     /** Starts as a member of the group, which shares the queues. */
+    void speedUp() {
+        messageTime = Duration.ZERO;
+    }
+
     void subscribe() throws MQClientException {
         client.subscribe(topic, "*");
         client.start();
@@ -65,14 +71,37 @@ final class LitePullApplication implements AutoCloseable {
 
     /** Starts with all of a broker's queues, but fetches nothing until {@link #resume}. */
     void assign(Broker broker) throws MQClientException {
-        List<MessageQueue> queues = IntStream.range(0, Traffic.QUEUES)
-                .mapToObj(queueId -> new MessageQueue(topic, broker.name(), queueId))
-                .toList();
+        List<MessageQueue> queues = queuesOn(broker);
         client.assign(queues);
         // A client that fetched before a seek would first ask for the group's offset.
         client.pause(queues);
         client.start();
         poller.start();
+    }
+
+    /** Assigns all queues, from which the client at once begins to fetch. */
+    void assignWithoutPolling(Broker broker) throws MQClientException {
+        client.assign(queuesOn(broker));
+        client.start();
+    }
+
+    void startPolling() {
+        poller.start();
+    }
+
+    private List<MessageQueue> queuesOn(Broker broker) {
+        return IntStream.range(0, Traffic.QUEUES)
+                .mapToObj(queueId -> new MessageQueue(topic, broker.name(), queueId))
+                .toList();
+    }
+
+    /** Returns the offsets that the client commits, by queue id. */
+    Map<Integer, Long> commits() {
+        Map<Integer, Long> commits = new TreeMap<>();
+        client.getOffsetStore()
+                .cloneOffsetTable(topic)
+                .forEach((queue, offset) -> commits.put(queue.getQueueId(), offset));
+        return commits;
     }
 
     void seek(long offset) throws MQClientException {

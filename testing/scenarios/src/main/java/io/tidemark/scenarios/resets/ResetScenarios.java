@@ -18,11 +18,15 @@ public final class ResetScenarios {
             all.add(new StuckSkip(release, true));
             all.add(new ReplayOnSlave(release));
             all.add(new UnstoredCommits(release));
+            all.add(new SeenOutcomes(release));
         }
         // The lite pull consumer of 5.5 pulls with request 361, which a broker of 4.9 lacks.
         all.add(new SeekAfterLoad(Distribution.V5_5_1));
         all.add(new LitePullReplay(Distribution.V5_5_1));
         all.add(new LitePullSkip(Distribution.V5_5_1));
+        all.add(new QuickReplay(Distribution.V5_5_1));
+        all.add(new EndingHolds(Distribution.V5_5_1));
+        all.add(new SkipOnSlave(Distribution.V5_5_1));
         all.add(new RejectedChanges(Platform.V5_5_1));
         all.add(new RejectedChanges(Platform.V4_9));
         all.add(new ManyPauses());

@@ -10,7 +10,6 @@ import io.tidemark.scenarios.rocketmq.PluginWarning;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
-import io.tidemark.scenarios.traffic.Traffic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -113,28 +112,13 @@ record StuckSkip(Distribution release, boolean loadsLate) implements Scenario {
     }
 
     /** Returns once the consumer's cache is full, so that it sends no more pulls. */
-    @SuppressWarnings("deprecation") // the client has no other way to its cache
     private static CountingConsumer startStuck(Subscription orders, List<Subscription> others) throws Exception {
         CountingConsumer consumer = orders.pushConsumer();
         for (Subscription other : others) {
             consumer.client.subscribe(other.topic, "*");
         }
         consumer.blockOn(message -> true);
-        consumer.client.setPullThresholdForQueue(1);
-        consumer.client.start();
-        orders.broker.process().await("the consumer's cache is full", () -> {
-            long full =
-                    consumer
-                            .client
-                            .getDefaultMQPushConsumerImpl()
-                            .getRebalanceImpl()
-                            .getProcessQueueTable()
-                            .values()
-                            .stream()
-                            .filter(queue -> queue.getMsgCount().get() > 0)
-                            .count();
-            return full == (others.size() + 1L) * Traffic.QUEUES;
-        });
+        orders.startWithFullCache(consumer, others.size() + 1);
         return consumer;
     }
 

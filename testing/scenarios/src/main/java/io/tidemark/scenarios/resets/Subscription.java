@@ -163,6 +163,36 @@ final class Subscription {
     }
 
     /** Returns a lite pull consumer that has not been started. */
+    /** Starts a consumer that finishes no message, and waits until it has stopped pulling from each queue of so many topics. */
+    @SuppressWarnings("deprecation") // the client has no other way to its cache
+    void startWithFullCache(CountingConsumer consumer, int topics) throws MQClientException {
+        consumer.client.setPullThresholdForQueue(1);
+        consumer.client.start();
+        var caches = consumer.client
+                .getDefaultMQPushConsumerImpl()
+                .getRebalanceImpl()
+                .getProcessQueueTable();
+        broker.process()
+                .await(
+                        "the consumer's cache is full",
+                        () -> caches.values().stream()
+                                        .filter(queue -> queue.getMsgCount().get() > 0)
+                                        .count()
+                                == (long) topics * Traffic.QUEUES);
+    }
+
+    /** Pops once, and returns the ids of the messages, which stay invisible for the rest of the scenario. */
+    List<Long> pop() throws IOException {
+        return broker.admin().pop(topic, group, Duration.ofMinutes(30)).stream()
+                .map(Traffic::idOf)
+                .toList();
+    }
+
+    /** Returns another group with another topic on the same broker. */
+    Subscription beside(String prefix) throws IOException {
+        return new Subscription(side, broker, prefix + "-" + topic, prefix + "-" + group);
+    }
+
     LitePullApplication litePullConsumer() {
         return stage.own(new LitePullApplication(stage.nameServer(), topic, group));
     }
