@@ -65,8 +65,10 @@ final class ObservedReset extends Reset {
     /** Returns the command that a consumer's commit carries out, or null. Only such a commit moves the table to the target, or back there. */
     @Nullable
     AdminCommand carriedOutBy(long before, long after) {
-        AdminCommand made = after == target ? command : null;
-        command = after == target ? null : command;
+        // A lite pull consumer goes from its old offset to one beyond the target.
+        boolean returns = queue.isServerSide() && !isLost() && after >= target && after < before && before >= from;
+        AdminCommand made = after == target || returns ? command : null;
+        command = made == null ? command : null;
         return !queue.isServerSide() || after < before ? made : null;
     }
 

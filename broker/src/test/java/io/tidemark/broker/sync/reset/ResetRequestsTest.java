@@ -227,6 +227,17 @@ class ResetRequestsTest extends ResetFixture {
     }
 
     @Test
+    void anObserverNamesTheToolOfALitePullConsumersFirstCommitOfItsReplay() {
+        consumers.usesServerSide = true;
+        observe();
+        resetByTool(100);
+
+        assertThat(resets.carriedOutBy(ROW, 0, 100, 200)).isNull();
+        assertThat(resets.carriedOutBy(ROW, 0, 200, 130)).isSameAs(TOOL);
+        assertThat(resets.carriedOutBy(ROW, 0, 200, 130)).isNull();
+    }
+
+    @Test
     void anObserverReportsAConsumerThatStartsAtTheOldOffset() {
         observe();
         lite("a");

@@ -1,5 +1,6 @@
 package io.tidemark.server.handler.lag;
 
+import io.tidemark.core.protocol.lag.ResetObservation;
 import static io.tidemark.server.remoting.BrokerSession.errorOf;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -400,6 +401,34 @@ class LagRequestsTest {
 
         assertThat(position.path("cause").asText()).isEmpty();
         assertThat(position.at("/reset/state").asText()).isEqualTo("waiting");
+    }
+
+    private JsonNode resetAfter(ResetObservation seen, long target) throws Exception {
+        Map<String, List<QueueDetails.Reset>> resets = Map.of("orders@current", List.of(new QueueDetails.Reset(0, seen.code(), target, 80)));
+        QueueDetails details = new QueueDetails(false, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), null, resets, null);
+        succeeded(broker.call(
+                RequestCode.REPORT_QUEUES,
+                new ReportQueuesRequestHeader(REPORTING, broker.currentClaim().token(), 2).toFields(),
+                new QueueReportBody(false, REPORT.topics(), Map.of(), details).encode()));
+        return new JsonMapper().valueToTree(describe("consumerGroup=current")).findValue("reset");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CONTINUED, followed, from", "SOUGHT, chosen, consumerOffset", "UNSEEN, unknown, consumerOffset"})
+    void aResetHasTheBrokersObservation(ResetObservation seen, String state, String member) throws Exception {
+        assertThat(resetAfter(seen, 20))
+                .hasToString("{\"state\":\"%s\",\"observation\":\"%s\",\"target\":20,\"%s\":80}".formatted(state, seen.token(), member));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOT_PULLING, 40, not-pulling", "NOT_PULLING, 20, ''", "CONTINUED, 40, ''"})
+    void aHeldResetHasNoObservationOfAnEarlierOne(ResetObservation seen, long target, String observation) throws Exception {
+        served.store.changeAndWait(TableChange.reset(List.of(position(REPORTING, "orders", "current", 0, 40))));
+
+        JsonNode reset = resetAfter(seen, target);
+
+        assertThat(reset.path("state").asText()).isEqualTo("waiting");
+        assertThat(reset.path("observation").asText()).isEqualTo(observation);
     }
 
     @Test
