@@ -309,6 +309,15 @@ final class ResetOracle {
         }
     }
 
+    /** Takes a commit, or a pull that the broker will serve after the consumer's heartbeat. */
+    void continues(Position position, Offset offset) {
+        Reset reset = latest.get(position);
+        if (reset != null && offset.reset() == reset.id) {
+            reset.statements.hasRead = true;
+            reset.statements.hasJumped = true;
+        }
+    }
+
     /** Whether a consumer has been before the target since the reset, and has reached this offset from there by itself. */
     private static boolean hasPassed(Reset reset, RunningConsumer.Queue queue, Offset offset, SimulatedBroker broker) {
         return offset.value() >= reset.target && new Sighting(reset.id, offset.reset(), broker).equals(queue.before);
@@ -323,13 +332,14 @@ final class ResetOracle {
         }
     }
 
-    void popped(ConsumerRequests broker, Position position, long offset) {
+    void popped(ConsumerRequests broker, Position position, long offset, boolean isLocal) {
         Reset reset = latest.get(position);
         if (reset != null && starts(broker.broker(), position, offset).reset() == reset.id) {
             reset.statements.hasRead = true;
             reset.statements.hasJumped = true;
             reset.statements.leftOn = null;
-            frozen.committed(position, null, broker.stored(position), true, true);
+            // A local proxy's POP that gets no message leaves no trace, and has nothing to acknowledge.
+            frozen.committed(position, null, broker.stored(position), !isLocal || broker.stored(position) > offset, true);
             store(reset, broker, broker.stored(position));
         }
     }
@@ -393,8 +403,7 @@ final class ResetOracle {
                     : queue.before;
         }
         // A consumer that queries and commits has continued, wherever it pulls.
-        reset.statements.hasRead |= commit.reset() == reset.id;
-        reset.statements.hasJumped |= commit.reset() == reset.id;
+        continues(queue.position, commit);
         if (passes && isStored && !reset.isOver) {
             // The consumer is past the messages that it was to skip. Another has followed the reset, or the broker must
             // say so.

@@ -407,6 +407,8 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
                 commit == null ? ConsumerRequests.NO_COMMIT : commit.value);
         if (pulled.status() == Pulled.Status.FOUND || pulled.status() == Pulled.Status.EMPTY) {
             oracle.served(from.broker(), this, queue, next, stored);
+        } else if (pulled.status() == Pulled.Status.REJECTED) {
+            oracle.continues(queue.position, next);
         }
         queue.hasSought = false;
         sentToSlave.remove(queue.position);
@@ -476,7 +478,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         ConsumerRequests from = broker;
         if (from != null && from.broker().isMaster() && !isBlocked && (kind == Kind.POP || from.hasLoaded())) {
             for (Position position : Position.ofGroup(ResetSimulation.GROUP)) {
-                from.pop(position, kind == Kind.LOCAL_POP, offset -> oracle.popped(from, position, offset));
+                from.pop(position, kind == Kind.LOCAL_POP, offset -> oracle.popped(from, position, offset, kind == Kind.LOCAL_POP));
             }
         }
     }
