@@ -84,7 +84,7 @@ public sealed interface PositionLag permits Results.QueueLag {
 
     /**
      * Returns what has become of the position's latest reset: {@code waiting}, {@code followed}, {@code lost}, {@code chosen} or
-     * {@code unknown}. Newer nodes may add more.
+     * {@code unverified}. Newer nodes may add more.
      * Empty if there is no recent reset, or the node or the broker's plug-in is too old to know.
      */
     Optional<String> reset();

@@ -46,7 +46,7 @@ public final class ResetAdvice {
                 case FOLLOWED -> ResetObservation.CONTINUED;
                 case LOST -> ResetObservation.IGNORED;
                 case CHOSEN -> ResetObservation.SOUGHT;
-                case UNKNOWN -> ResetObservation.UNSEEN;
+                case UNVERIFIED -> ResetObservation.UNSEEN;
             };
         }
 
@@ -130,7 +130,7 @@ public final class ResetAdvice {
             case FOLLOWED -> "The reset was followed in ";
             case LOST -> "A reset was lost in ";
             case CHOSEN -> "An application has left the reset in ";
-            case UNKNOWN -> "It is unknown whether the reset had an effect in ";
+            case UNVERIFIED -> "It is unknown whether the reset had an effect in ";
         };
     }
 

@@ -3,7 +3,7 @@ package io.tidemark.core.protocol.lag;
 import static io.tidemark.core.protocol.lag.ResetState.CHOSEN;
 import static io.tidemark.core.protocol.lag.ResetState.FOLLOWED;
 import static io.tidemark.core.protocol.lag.ResetState.LOST;
-import static io.tidemark.core.protocol.lag.ResetState.UNKNOWN;
+import static io.tidemark.core.protocol.lag.ResetState.UNVERIFIED;
 import static io.tidemark.core.protocol.lag.ResetState.WAITING;
 
 import java.util.Arrays;
@@ -25,7 +25,7 @@ public enum ResetObservation {
     CONTINUED(8, FOLLOWED),
     CONTINUED_AFTER_LOAD(9, FOLLOWED),
     SOUGHT(10, CHOSEN),
-    UNSEEN(11, UNKNOWN),
+    UNSEEN(11, UNVERIFIED),
     IGNORED(12, LOST),
     OWN_OFFSET(13, LOST),
     PASSED(14, LOST),

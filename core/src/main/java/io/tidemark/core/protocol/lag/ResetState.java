@@ -15,7 +15,7 @@ public enum ResetState {
     /** An application has pulled from the new offset, and has then jumped to one of its own. Only an observation gives this state. */
     CHOSEN(-1),
     /** The broker cannot tell whether the consumer has jumped to the new offset. Only an observation gives this state. */
-    UNKNOWN(-1);
+    UNVERIFIED(-1);
 
     private final int code;
 

@@ -97,7 +97,11 @@ export function statusOf(item) {
     return reported;
 }
 
-const RESET_NOTES = new Map([["followed", "reset followed"], ["chosen", "application chose its offset"], ["unknown", "reset's effect unknown"]]);
+const RESET_NOTES = new Map([
+    ["followed", "reset followed"],
+    ["chosen", "application chose its offset"],
+    ["unverified", "reset's effect unknown"],
+]);
 
 /** Returns the table cell with the status of a group or position. */
 export function statusCell(item) {

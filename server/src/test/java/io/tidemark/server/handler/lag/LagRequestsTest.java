@@ -414,7 +414,7 @@ class LagRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CONTINUED, followed, from", "SOUGHT, chosen, consumerOffset", "UNSEEN, unknown, consumerOffset"})
+    @CsvSource({"CONTINUED, followed, from", "SOUGHT, chosen, consumerOffset", "UNSEEN, unverified, consumerOffset"})
     void aResetHasTheBrokersObservation(ResetObservation seen, String state, String member) throws Exception {
         assertThat(resetAfter(seen, 20))
                 .hasToString("{\"state\":\"%s\",\"observation\":\"%s\",\"target\":20,\"%s\":80}".formatted(state, seen.token(), member));
