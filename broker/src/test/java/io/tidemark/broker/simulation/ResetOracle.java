@@ -20,6 +20,9 @@ final class ResetOracle {
     /** The time for a load and a write, and for a slave to find its master silent. */
     private static final int SETTLE_MILLIS = 4_000;
 
+    /** A slave drops the commits that it has taken when it learns of its master's last write. */
+    private static final int POLL_MILLIS = 1_000;
+
     /** The time that a reset needs to reach an attached broker. */
     private static final int ARRIVAL_MILLIS = World.SLICE_MILLIS;
 
@@ -31,7 +34,7 @@ final class ResetOracle {
         BLOCKED_LITE_PULL,
         /** A consumer has taken the reset on a slave or on an earlier process, and the broker gets an offset from before it. */
         OLD_COMMIT_AFTER_RESTART,
-        /** A master has served without Tidemark, and has ended. The next one cannot tell where the offsets in its file come from. */
+        /** A master serves the offsets in its file without Tidemark, or has done so and ended. The next one cannot tell where they come from. */
         RESTART_WITHOUT_TIDEMARK,
         /** A client handles a second request 220 for a queue. As on a stock broker, that can repeat what it has read since the first. */
         SECOND_REQUEST,
@@ -164,7 +167,7 @@ final class ResetOracle {
                 // A slave cannot tell that a surviving consumer has taken a reset which its master has not released.
                 boolean isKnown = commit.broker.isMaster()
                         || (reset.wasTakenOnSlave && !reset.wasToldLate)
-                        || !world.tidemark.isHeld(position);
+                        || (!world.tidemark.isHeld(position) && commit.millis - steadyMillis >= POLL_MILLIS);
                 commit.isDurable = isKnown && commit.broker.equals(route) && isSteadySince(commit.millis);
             }
         });
@@ -305,7 +308,8 @@ final class ResetOracle {
             statements.leftOn = leaves ? broker : null;
         } else if (from.reset() == reset.id) {
             statements.leftOn = null;
-            queue.reading = isKnown ? reading : queue.reading;
+            // A broker that has loaded the reset again cannot know that a consumer beyond the target has replayed.
+            queue.reading = isKnown && from.value() == stored ? reading : queue.reading;
         }
     }
 
@@ -348,6 +352,9 @@ final class ResetOracle {
         Reset reset = latest.get(position);
         if (reset == null || !reset.descendants.contains(offset)) {
             return new Offset(offset, 0);
+        }
+        if (broker.isMaster() && !new ConsumerRequests(broker).hasLoaded() && !reset.commits.isEmpty()) {
+            exempt(reset, Exemption.RESTART_WITHOUT_TIDEMARK);
         }
         requireOnce(reset, position, offset);
         reset.takenMillis = world.millis;

@@ -7,6 +7,7 @@ import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.Sender;
 import io.tidemark.broker.wire.ResetSign;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -129,9 +130,9 @@ final class Reader {
         }
     }
 
-    /** Reports that the client is sent request 220. */
+    /** Reports that the client is sent request 220. After a load, it may still have the same from the previous master. */
     void request() {
-        requested.add(reset.target);
+        requested.addAll(Collections.nCopies(reset.origin == EnforcedReset.Origin.LOAD ? 2 : 1, reset.target));
         wasSentRequest = true;
         jumpedTo = NONE;
         state = new Told(reset.target);
@@ -165,6 +166,7 @@ final class Reader {
         if (willQuery()) {
             // A second request would only make it pause again.
             reset = next;
+            ownMin = Long.MAX_VALUE;
             state = new Told(next.target);
             return this;
         }
@@ -258,7 +260,10 @@ final class Reader {
             firstPull = firstPull == NONE ? offset : firstPull;
             reads(reset.isFollowed() && offset >= reset.target);
             // A chooser that only passes the target on its way has not taken the reset.
-            if (offset == resume && (!reset.waits() || (sender.chooses() && jumpsTo(offset)))) {
+            if (offset == resume && (!reset.waits() || (sender.mayChoose() && jumpsTo(offset)))) {
+                if (!sender.chooses() && reset.waits()) {
+                    see(offset, false);
+                }
                 drainFrom(resume, reset.queue.isGone() && resume == reset.target);
             }
             return NONE;
@@ -341,9 +346,8 @@ final class Reader {
         Draining(long start, boolean wasTold) {
             this.start = start;
             // If it has pulled from before the table's old offset, another consumer has committed that.
-            this.oldMin = committed != NONE
-                    ? committed
-                    : !wasTold ? Long.MAX_VALUE : ownMin < reset.oldest ? 0 : reset.oldest;
+            long lowest = ownMin < reset.oldest && ownMin != start ? 0 : reset.oldest;
+            this.oldMin = committed != NONE ? committed : wasTold ? lowest : Long.MAX_VALUE;
             reads(true);
         }
 

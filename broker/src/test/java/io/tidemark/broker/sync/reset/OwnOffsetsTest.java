@@ -36,6 +36,16 @@ class OwnOffsetsTest extends ResetFixture {
     }
 
     @Test
+    void aReplayIsStoredAtOnceAlsoIfRocketMqHasRedirectedTheLongPoll() {
+        Client a = lite("a");
+        reset(100);
+        assertThat(pull(a, 100)).isEqualTo(100);
+        pull(a, 100);
+
+        assertThat(commit(a, 110)).isEqualTo(110);
+    }
+
+    @Test
     void theEndOfAQuickReplayIsStoredAfterTwentySeconds() {
         Client a = prefetched();
         passSeconds(5);

@@ -43,7 +43,8 @@ record SkipOnSlave(Distribution release) implements Scenario {
         Subscription orders = new Subscription(side, master, side.topic(), side.group());
         orders.fillTo(END);
         orders.commit(STUCK);
-        slave.start();
+        slave.launch();
+        slave.awaitStarted();
         orders.awaitAt(slave, STUCK);
         slave.awaitLogOf(master);
         slave.awaitConfigOf(master);
