@@ -178,8 +178,8 @@ final class RocketMqBroker implements Broker {
 
     private Role controllerRole() {
         LongSupplier learned = () -> controller.getReplicasManager().getMasterEpoch();
-        // The store rejects an epoch below the last one in its file, as under a new controller. The broker is master
-        // anyway.
+        // The store rejects an epoch below the last one in its file, as under a new controller.
+        // The broker is master anyway.
         LongSupplier stored = () -> {
             long epoch = log.store.getStateMachineVersion();
             boolean isRejected = epoch == 0

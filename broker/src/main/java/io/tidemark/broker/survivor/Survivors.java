@@ -129,8 +129,8 @@ public final class Survivors {
         if (!broker.isMaster()) {
             watch = null;
         } else if (watch == null) {
-            // After 5.5.1, the epoch of a restarted master still begins at its election. A slave may just have cut its
-            // log.
+            // After 5.5.1, the epoch of a restarted master still begins at its election.
+            // A slave may just have cut its log.
             long start = Math.max(broker.epochStart(), Math.min(endBeforeTerm, broker.logEnd()));
             watch = new Watch(broker, saved, start, nanoClock.getAsLong());
         }

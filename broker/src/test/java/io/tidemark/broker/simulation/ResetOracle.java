@@ -412,8 +412,8 @@ final class ResetOracle {
         // A consumer that queries and commits has continued, wherever it pulls.
         continues(queue.position, commit);
         if (passes && isStored && !reset.isOver) {
-            // The consumer is past the messages that it was to skip. Another has followed the reset, or the broker must
-            // say so.
+            // The consumer is past the messages that it was to skip.
+            // Another has followed the reset, or the broker must say so.
             reset.isOver = reset.takenOn != null || (status != null && status.sign == ResetSign.UNSEEN);
         }
         if (commit.reset() == reset.id) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The ends of the log at which topics were deleted. Only the latest deletions are told apart, by hashes of the names. Immutable. */
+/** The ends of the log at which topics were deleted. Only the latest deletions have hashes of their topics' names. Immutable. */
 public final class DeletedTopics {
     public static final DeletedTopics NONE = anyUpTo(0);
 
