@@ -343,7 +343,8 @@ final class ResetOracle {
             reset.statements.hasJumped = true;
             reset.statements.leftOn = null;
             // A local proxy's POP that gets no message leaves no trace, and has nothing to acknowledge.
-            frozen.committed(position, null, broker.stored(position), !isLocal || broker.stored(position) > offset, true);
+            frozen.committed(
+                    position, null, broker.stored(position), !isLocal || broker.stored(position) > offset, true);
             store(reset, broker, broker.stored(position));
         }
     }

@@ -478,7 +478,10 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         ConsumerRequests from = broker;
         if (from != null && from.broker().isMaster() && !isBlocked && (kind == Kind.POP || from.hasLoaded())) {
             for (Position position : Position.ofGroup(ResetSimulation.GROUP)) {
-                from.pop(position, kind == Kind.LOCAL_POP, offset -> oracle.popped(from, position, offset, kind == Kind.LOCAL_POP));
+                from.pop(
+                        position,
+                        kind == Kind.LOCAL_POP,
+                        offset -> oracle.popped(from, position, offset, kind == Kind.LOCAL_POP));
             }
         }
     }

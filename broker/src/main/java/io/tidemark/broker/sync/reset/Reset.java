@@ -72,7 +72,9 @@ abstract class Reset {
 
     /** Reports that time has passed. Returns whether the record is still needed, as one that waits always is. */
     boolean tick() {
-        return waits() || ageNanos() < (isLost() ? LOST_NANOS : FOLLOWED_NANOS) || status().sign.cause == QueueCause.RESET_WAITING;
+        return waits()
+                || ageNanos() < (isLost() ? LOST_NANOS : FOLLOWED_NANOS)
+                || status().sign.cause == QueueCause.RESET_WAITING;
     }
 
     /** @param holder the follower, if it had the queue before the reset, and may thus be blocked in an old message */

@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.lag;
 
-import io.tidemark.core.protocol.lag.ResetObservation;
 import static io.tidemark.server.remoting.BrokerSession.errorOf;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +23,7 @@ import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
+import io.tidemark.core.protocol.lag.ResetObservation;
 import io.tidemark.core.report.GroupAdvice;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.BrokerSession;
@@ -404,8 +404,10 @@ class LagRequestsTest {
     }
 
     private JsonNode resetAfter(ResetObservation seen, long target) throws Exception {
-        Map<String, List<QueueDetails.Reset>> resets = Map.of("orders@current", List.of(new QueueDetails.Reset(0, seen.code(), target, 80)));
-        QueueDetails details = new QueueDetails(false, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), null, resets, null);
+        Map<String, List<QueueDetails.Reset>> resets =
+                Map.of("orders@current", List.of(new QueueDetails.Reset(0, seen.code(), target, 80)));
+        QueueDetails details =
+                new QueueDetails(false, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), null, resets, null);
         succeeded(broker.call(
                 RequestCode.REPORT_QUEUES,
                 new ReportQueuesRequestHeader(REPORTING, broker.currentClaim().token(), 2).toFields(),
@@ -417,12 +419,14 @@ class LagRequestsTest {
     @CsvSource({"CONTINUED, followed, from", "SOUGHT, chosen, consumerOffset", "UNSEEN, unverified, consumerOffset"})
     void aResetHasTheBrokersObservation(ResetObservation seen, String state, String member) throws Exception {
         assertThat(resetAfter(seen, 20))
-                .hasToString("{\"state\":\"%s\",\"observation\":\"%s\",\"target\":20,\"%s\":80}".formatted(state, seen.token(), member));
+                .hasToString("{\"state\":\"%s\",\"observation\":\"%s\",\"target\":20,\"%s\":80}"
+                        .formatted(state, seen.token(), member));
     }
 
     @ParameterizedTest
     @CsvSource({"NOT_PULLING, 40, not-pulling", "NOT_PULLING, 20, ''", "CONTINUED, 40, ''"})
-    void aHeldResetHasNoObservationOfAnEarlierOne(ResetObservation seen, long target, String observation) throws Exception {
+    void aHeldResetHasNoObservationOfAnEarlierOne(ResetObservation seen, long target, String observation)
+            throws Exception {
         served.store.changeAndWait(TableChange.reset(List.of(position(REPORTING, "orders", "current", 0, 40))));
 
         JsonNode reset = resetAfter(seen, target);

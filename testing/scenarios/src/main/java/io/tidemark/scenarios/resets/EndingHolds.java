@@ -1,11 +1,11 @@
 package io.tidemark.scenarios.resets;
 
-import io.tidemark.scenarios.rocketmq.JavaRuntime;
-import io.tidemark.scenarios.rocketmq.Broker;
 import static io.tidemark.scenarios.safety.Trial.holdsWithin;
 
 import io.tidemark.scenarios.clients.CountingConsumer;
+import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
