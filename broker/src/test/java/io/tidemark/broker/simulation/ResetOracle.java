@@ -290,13 +290,16 @@ final class ResetOracle {
         }
         ResetStatements statements = reset.statements;
         boolean isAtTarget = from.value() == reset.target;
-        reset.isOver |= consumer.kind.dissents() && isAtTarget;
         boolean passes = hasPassed(reset, queue, from, broker) && statements.hasFetchedBefore;
         statements.hasPassed |= passes;
         statements.hasJumped |= from.reset() == reset.id || (isAtTarget && !passes);
         statements.hasRead |= from.reset() == reset.id || reset.descendants.contains(from.value());
         ResetStatus status = new ConsumerRequests(broker).statuses().get(queue.position.queueId());
-        boolean isKnown = status != null && status.target == reset.target;
+        boolean isKnown =
+                status != null && status.target == reset.target && world.millis >= reset.millis + ARRIVAL_MILLIS;
+        // Before its heartbeat, a lite pull consumer cannot be told from one that keeps its own offsets.
+        boolean mayChoose = consumer.kind.isLite() && !consumer.isRegistered() && isKnown && from.reset() != reset.id;
+        reset.isOver |= isAtTarget && (consumer.kind.dissents() || mayChoose);
         if (from.value() < reset.target && isKnown) {
             statements.hasFetchedBefore = true;
             queue.before = new Sighting(reset.id, from.reset(), broker);

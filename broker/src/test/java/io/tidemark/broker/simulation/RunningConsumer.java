@@ -486,6 +486,10 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         }
     }
 
+    boolean isRegistered() {
+        return isRegistered;
+    }
+
     FakeConsumers.Link link() {
         return link;
     }
