@@ -281,12 +281,13 @@ final class ResetOracle {
      * Takes a pull that was served. Once a consumer that keeps its own offsets reads from the target, it is where the operator wants it.
      *
      * @param stored the master's offset before the pull
+     * @return the pull's offset, which descends from the reset if another consumer has got there from it
      */
-    void served(
+    Offset served(
             SimulatedBroker broker, RunningConsumer consumer, RunningConsumer.Queue queue, Offset from, long stored) {
         Reset reset = latest.get(queue.position);
         if (reset == null) {
-            return;
+            return from;
         }
         ResetStatements statements = reset.statements;
         boolean isAtTarget = from.value() == reset.target;
@@ -314,6 +315,8 @@ final class ResetOracle {
             // A broker that has loaded the reset again cannot know that a consumer beyond the target has replayed.
             queue.reading = isKnown && from.value() == stored ? reading : queue.reading;
         }
+        boolean joins = isKnown && from.value() == stored && !isAtTarget && reset.descendants.contains(stored);
+        return joins && !consumer.kind.dissents() ? new Offset(stored, reset.id) : from;
     }
 
     /** Takes a commit, or a pull that the broker will serve after the consumer's heartbeat. */

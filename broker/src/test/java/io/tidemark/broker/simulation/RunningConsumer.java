@@ -406,7 +406,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
                 next.value,
                 commit == null ? ConsumerRequests.NO_COMMIT : commit.value);
         if (pulled.status() == Pulled.Status.FOUND || pulled.status() == Pulled.Status.EMPTY) {
-            oracle.served(from.broker(), this, queue, next, stored);
+            queue.next = oracle.served(from.broker(), this, queue, next, stored);
         } else if (pulled.status() == Pulled.Status.REJECTED) {
             oracle.continues(queue.position, next);
         }
@@ -421,7 +421,7 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         if (pulled.status() == Pulled.Status.EMPTY) {
             queue.pollEndMillis = now() + LONG_POLL_MILLIS;
         } else {
-            receive(from, queue, next, pulled);
+            receive(from, queue, Objects.requireNonNull(queue.next), pulled);
         }
         if (queue.willSeek) {
             seek(master, queue);
