@@ -270,6 +270,10 @@ final class ResetOracle {
             world.fail(new Violation(Violation.Kind.SKIPS, "the seek of " + consumer + " is overridden"));
         }
         repeats.remove(queue);
+        if (queue != null) {
+            frozen.left(queue);
+            queue.before = null;
+        }
         return moves(broker, position, offset);
     }
 
@@ -403,12 +407,10 @@ final class ResetOracle {
         boolean passes = hasPassed(reset, queue, commit, broker.broker())
                 && (commit.value() > reset.target || consumer.kind.dissents());
         boolean isProgress = passes || commit.reset() == reset.id;
-        frozen.committed(
-                queue.position,
-                queue,
-                commit.value(),
-                passes || new Sighting(reset.id, reset.id, broker.broker()).equals(queue.reading),
-                isProgress);
+        // A consumer that has yet to handle its request 220 is still to be moved.
+        boolean reads =
+                !consumer.hasRequests() && new Sighting(reset.id, reset.id, broker.broker()).equals(queue.reading);
+        frozen.committed(queue.position, queue, commit.value(), passes || reads, isProgress);
         ResetStatus status = broker.statuses().get(queue.position.queueId());
         if (status != null && status.target == reset.target) {
             reset.statements.committer = commit.value() == reset.target ? reset.statements.committer : consumer.link();

@@ -486,6 +486,10 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
         }
     }
 
+    boolean hasRequests() {
+        return !requests.isEmpty();
+    }
+
     boolean isRegistered() {
         return isRegistered;
     }
