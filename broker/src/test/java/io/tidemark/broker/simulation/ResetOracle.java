@@ -34,7 +34,7 @@ final class ResetOracle {
         BLOCKED_LITE_PULL,
         /** A consumer has taken the reset on a slave or on an earlier process, and the broker gets an offset from before it. */
         OLD_COMMIT_AFTER_RESTART,
-        /** A master serves the offsets in its file without Tidemark, or has done so and ended. The next one cannot tell where they come from. */
+        /** A master serves its file's offsets without Tidemark, or has done so and ended. The next cannot tell where they come from. */
         RESTART_WITHOUT_TIDEMARK,
         /** A client handles a second request 220 for a queue. As on a stock broker, that can repeat what it has read since the first. */
         SECOND_REQUEST,

@@ -89,7 +89,7 @@ final class EnforcedReset extends Reset {
         return isProgress || sender.waits || (isLost() && status().sign != ResetSign.PASSED);
     }
 
-    /** Also repairs the table if a commit that was in flight has overwritten the target. Later, only a local proxy's POP moves the table. */
+    /** Also repairs the table if a commit in flight has overwritten the target. Later, only a local proxy's POP moves the table. */
     @Override
     void catchUp() {
         super.catchUp();

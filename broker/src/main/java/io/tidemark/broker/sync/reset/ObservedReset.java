@@ -62,7 +62,7 @@ final class ObservedReset extends Reset {
         return true;
     }
 
-    /** Returns the command that a consumer's commit carries out, or null. Only such a commit moves the table to the target, or back there. */
+    /** Returns the command that a consumer's commit carries out, or null. Only a commit moves the table to the target, or back. */
     @Nullable
     AdminCommand carriedOutBy(long before, long after) {
         // A lite pull consumer goes from its old offset to one beyond the target.

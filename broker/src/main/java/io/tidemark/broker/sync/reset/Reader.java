@@ -113,7 +113,7 @@ final class Reader {
     }
 
     /**
-     * The Java client can handle a request 220 long after it has followed that reset, or a later one. If it has only got that far by itself,
+     * The Java client can handle a request 220 long after it has followed that reset, or a later one. If it has got that far by itself,
      * it repeats the commit within 5 s. An admin tool's second request has dropped whatever it has fetched since the first.
      */
     private boolean mayHandleRequest(long offset) {

@@ -188,7 +188,7 @@ public final class Resets {
         });
     }
 
-    /** Returns whether to store a commit. A tool's offset replaces the reset, unless RocketMQ ignores it, as it would without the plug-in. */
+    /** Returns whether to store a commit. A tool's offset replaces the reset, unless a stock broker would ignore that offset. */
     public boolean commit(Sender sender, String row, int queueId, long offset) {
         if (early.isRecording() && !early.of(row, queueId).commit(sender, offset)) {
             return false;

@@ -101,7 +101,7 @@ public record GroupLagBody(
      *
      * @param state the {@linkplain ResetState#token token} of the state
      * @param client the id of the consumer that the observation is about; null, like its address, if it is unknown
-     * @param observation the {@linkplain ResetObservation#token token} of what the broker has seen; null, like the offsets, if it has not said
+     * @param observation the {@linkplain ResetObservation#token token} of what the broker has seen; null, like the offsets, if unknown
      * @param from the group's offset before a reset that a consumer has pulled from
      * @param consumerOffset the offset of its own that the consumer has committed or chosen
      */

@@ -10,8 +10,8 @@ import io.tidemark.scenarios.traffic.Traffic;
 import java.time.Duration;
 
 /**
- * A lite pull group replays an idle topic so quickly that it never commits another offset than its old one. Measures for how long the broker
- * doubts that commit, and kills the broker within that time.
+ * A lite pull group replays an idle topic so quickly that it never commits another offset than its old one. Measures for how long
+ * the broker doubts that commit, and kills the broker within that time.
  */
 record QuickReplay(Distribution release) implements Scenario {
     private static final long TARGET = 150;
