@@ -3,7 +3,6 @@ package io.tidemark.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.EventsBody.Change;
@@ -94,9 +93,9 @@ class UndoCommandTest {
     @Test
     void anUndoOnAnObservingBrokerIsRejected() {
         recordedInTwoBatches(true);
-        node.lists(new Broker("broker-a", true, true, node.address(), 1, false, 41, 0, 0, 0).withObserving(true));
+        node.objects("broker-a only observes");
 
-        assertThat(node.run("undo 50").err()).contains("will be rejected: broker-a runs with tidemarkMode=observe");
+        assertThat(node.run("undo 50").err()).contains("will be rejected: broker-a only observes");
         assertThat(node.run("undo 50 --execute").exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
     }
