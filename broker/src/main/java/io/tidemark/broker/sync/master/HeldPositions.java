@@ -64,7 +64,7 @@ final class HeldPositions {
         List<String> released = new ArrayList<>();
         copy.held().forEach((row, queueIds) -> {
             List<Integer> ended = new ArrayList<>(queueIds);
-            ended.removeIf(queueId -> resets.isHeld(row, queueId));
+            ended.removeIf(queueId -> resets.checkHold(row, queueId));
             if (!ended.isEmpty()) {
                 ended.forEach(queueIds::remove);
                 copy.resend(row, ended);

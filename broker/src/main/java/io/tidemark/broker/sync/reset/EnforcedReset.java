@@ -89,19 +89,23 @@ final class EnforcedReset extends Reset {
         return isProgress || sender.waits || (isLost() && status().sign != ResetSign.PASSED);
     }
 
-    /** Also repairs the table if a commit in flight has overwritten the target. Later, only a local proxy's POP moves the table. */
+    /** Once no commit can be in flight, only a local proxy's POP moves the table. */
     @Override
     void catchUp() {
         super.catchUp();
-        if (waits() && queue.stored() != target && !queue.broker.consumers().isStatic(queue.row)) {
-            long oldMax = checkedNanos < IN_FLIGHT_NANOS ? Math.max(target, reached) : target;
-            if (queue.isGone() && queue.stored() > oldMax) {
-                follow(null);
-            } else {
-                queue.broker.offsets().commit(queue.row, queue.id, target);
-            }
+        long oldMax = checkedNanos < IN_FLIGHT_NANOS ? Math.max(target, reached) : target;
+        if (waits() && queue.isGone() && queue.stored() > oldMax) {
+            follow(null);
         }
         checkedNanos = ageNanos();
+    }
+
+    /** Repairs the table if a commit that was in flight has overwritten the target. */
+    @Override
+    void beforeRequest() {
+        if (waits() && queue.stored() != target) {
+            queue.broker.offsets().commit(queue.row, queue.id, target);
+        }
     }
 
     /** Also forgets the clients that have left. One that reconnects may still handle a request 220 for as long as it has time for that. */

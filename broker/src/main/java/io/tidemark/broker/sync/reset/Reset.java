@@ -70,6 +70,8 @@ abstract class Reset {
         }
     }
 
+    void beforeRequest() {}
+
     /** Reports that time has passed. Returns whether the record is still needed, as one that waits always is. */
     boolean tick() {
         return waits()

@@ -212,6 +212,7 @@ public final class Resets {
             if (reset == null || !catchUp(reset)) {
                 return otherwise;
             }
+            reset.beforeRequest();
             boolean wasLost = reset.isLost();
             T result = event.apply(reset);
             if (wasLost && !reset.isLost()) {
@@ -269,10 +270,10 @@ public final class Resets {
         }
     }
 
-    /** Whether Tidemark must keep holding a position. */
-    public synchronized boolean isHeld(String row, int queueId) {
+    /** Lets a position's reset catch up with the broker, and returns whether Tidemark must keep holding it. */
+    public synchronized boolean checkHold(String row, int queueId) {
         Reset reset = of(row).get(queueId);
-        return reset != null && reset.isHeld() && reset.queue.stored() >= 0;
+        return reset != null && catchUp(reset) && reset.isHeld();
     }
 
     /** Returns the state of each reset, by row name and queue id. */
@@ -336,7 +337,7 @@ public final class Resets {
 
     /** Forgets a position's reset if Tidemark holds it. */
     public synchronized void cancelHeld(String row, int queueId) {
-        if (isHeld(row, queueId)) {
+        if (checkHold(row, queueId)) {
             cancel(row, queueId);
         }
     }

@@ -132,7 +132,7 @@ abstract class ResetFixture extends TermFixture {
     }
 
     boolean isHeld() {
-        return resets.isHeld(ROW, 0);
+        return resets.checkHold(ROW, 0);
     }
 
     /** Returns the status like {@code WAITING a}, or "none". */
