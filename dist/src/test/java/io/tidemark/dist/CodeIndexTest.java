@@ -11,6 +11,7 @@ import io.tidemark.broker.wire.Texts;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagCause;
+import io.tidemark.core.protocol.lag.ResetObservation;
 import io.tidemark.core.protocol.lag.ResetState;
 import io.tidemark.core.report.BrokerState;
 import io.tidemark.core.report.Skip;
@@ -106,6 +107,7 @@ class CodeIndexTest {
         lists.put("Group statuses", codes(GroupStatus.values(), Enum::name));
         lists.put("Causes of lag", codes(LagCause.values(), LagCause::token));
         lists.put("Reset states", codes(ResetState.values(), ResetState::token));
+        lists.put("Reset observations", codes(ResetObservation.values(), ResetObservation::token));
         lists.put("Node roles", roles());
         lists.put("Node warnings", words("report/NodeWarnings"));
         lists.put("History states", codes(HistoryStatus.State.values(), Enum::name));
