@@ -72,7 +72,7 @@ final class ObservedReset extends Reset {
         return !queue.isServerSide() || after < before ? made : null;
     }
 
-    /** The pull that is told of a skip still stores its old offset. That is no rewind, so Tidemark gets the skip's target for a while. */
+    /** A pull that a skip redirects still stores its old offset. That is no rewind, so Tidemark gets the skip's target for a while. */
     long toCopy(long stored) {
         boolean mayBeOld = command != null && queue.isServerSide() && ageNanos() < GRACE_NANOS && stored >= from;
         return mayBeOld ? Math.max(stored, target) : stored;

@@ -248,7 +248,7 @@ final class Reader {
         @Override
         long pull(Sender sender, long offset) {
             long resume = reset.isFollowed() ? reset.queue.stored() : reset.target;
-            // A consumer that has fetched up to the target is told too, so that it drops the messages in its cache.
+            // A consumer that has fetched up to the target is redirected too, so that it drops its cache.
             boolean mustTell = reset.waits()
                     ? !sender.lacksSubscription()
                     : reset.isFollowed() && sender.client.isRegistered() && offset != resume;
