@@ -34,12 +34,6 @@
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-testkit</artifactId>
         </dependency>
-        <!-- Only for scripts/history-cost. Kept out of target/lib, because its services would alter plain JRaft. -->
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-raft</artifactId>
-            <scope>provided</scope>
-        </dependency>
         <!-- Needed only to start real nodes from its build output; no code here compiles against it. -->
         <dependency>
             <groupId>io.tidemark</groupId>

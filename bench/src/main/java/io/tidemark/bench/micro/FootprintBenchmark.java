@@ -53,7 +53,7 @@ public class FootprintBenchmark {
     }
 
     /** Builds a table, and returns by how many bytes per position the heap grows. */
-    public static double bytesPerPosition(int positions) {
+    private static double bytesPerPosition(int positions) {
         return retainedBytes(() -> new PositionSet(positions).table()) / positions;
     }
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Runs the load generator in its own process, so that every system gets the same load. */
-public final class FramesLoad {
+final class FramesLoad {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final long SLACK_SECONDS = 300;
@@ -24,7 +24,7 @@ public final class FramesLoad {
     private FramesLoad() {}
 
     /** Measures a server that accepts RocketMQ's frames. */
-    public static Speed measure(ServerAddress server, Path directory, Work work, Duration warmUp, Duration counted)
+    static Speed measure(ServerAddress server, Path directory, Work work, Duration warmUp, Duration counted)
             throws IOException, InterruptedException {
         Path json = directory.resolve("load.json");
         Files.deleteIfExists(json);

@@ -6,8 +6,6 @@ import io.tidemark.scenarios.cost.ExampleBenchmark;
 import io.tidemark.scenarios.cost.FixedRateBenchmark;
 import io.tidemark.scenarios.cost.FullDledgerFile;
 import io.tidemark.scenarios.cost.ModerateRateBenchmark;
-import io.tidemark.scenarios.cost.ReportCostBenchmark;
-import io.tidemark.scenarios.cost.ThreadCostBenchmark;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
 import io.tidemark.scenarios.run.Scenario;
@@ -33,11 +31,11 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description =
                 "Measures what the plug-in costs a broker: the throughput of RocketMQ's own benchmark, disk writes and send latency at a moderate rate in three "
-                        + "deployments, and CPU time per message, throughput at full load and the queue report with 100,000 positions. Needs Linux.")
+                        + "deployments, and CPU time per message and throughput at full load with 100,000 positions. Needs Linux.")
 final class CostCommand implements Callable<Integer> {
 
     private static final String PARTS =
-            "example, example-controller, single, slave, controller, fixed-rate, full-load, report, threads, threads-large or dledger-file";
+            "example, example-controller, single, slave, controller, fixed-rate, full-load or dledger-file";
 
     private final PrintWriter out;
 
@@ -117,9 +115,6 @@ final class CostCommand implements Callable<Integer> {
         }
         parts.add(new FixedRateBenchmark(rounds, rate));
         parts.add(new CostBenchmark(rounds, Duration.ofSeconds(seconds), slaves));
-        parts.add(new ReportCostBenchmark());
-        parts.add(new ThreadCostBenchmark(false));
-        parts.add(new ThreadCostBenchmark(true));
         parts.add(new FullDledgerFile());
         return parts;
     }

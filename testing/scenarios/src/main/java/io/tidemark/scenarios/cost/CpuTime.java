@@ -19,37 +19,22 @@ final class CpuTime {
 
     /** Returns the sum over the plug-in's live threads. Needs Linux. */
     static Duration ofPluginThreads(long pid) throws IOException {
-        return ofThreads(pid, "tidemark-");
-    }
-
-    /** @param prefix of the threads' names, of which Linux keeps 15 characters */
-    static Duration ofThreads(long pid, String prefix) throws IOException {
-        return Duration.ofNanos(sum(pid, prefix, 0));
-    }
-
-    /** Returns how often the plug-in's live threads have been given a CPU. */
-    static long pluginWakeUps(long pid) throws IOException {
-        return sum(pid, "tidemark-", 2);
-    }
-
-    /** Adds up a field of the threads' schedstat. */
-    private static long sum(long pid, String prefix, int field) throws IOException {
-        long sum = 0;
+        long nanos = 0;
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
             for (Path thread : threads) {
-                sum += readIfNamed(thread, prefix, field);
+                nanos += nanosIfOfPlugin(thread);
             }
         }
-        return sum;
+        return Duration.ofNanos(nanos);
     }
 
-    private static long readIfNamed(Path thread, String prefix, int field) throws IOException {
+    private static long nanosIfOfPlugin(Path thread) throws IOException {
         try {
-            if (!Files.readString(thread.resolve("comm")).startsWith(prefix)) {
+            if (!Files.readString(thread.resolve("comm")).startsWith("tidemark-")) {
                 return 0;
             }
             String statistics = Files.readString(thread.resolve("schedstat"));
-            return Long.parseLong(statistics.strip().split(" ", -1)[field]);
+            return Long.parseLong(statistics.strip().split(" ", -1)[0]);
         } catch (IOException e) {
             if (Files.exists(thread)) {
                 throw e;

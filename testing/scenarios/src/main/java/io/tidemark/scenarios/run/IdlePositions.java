@@ -37,19 +37,6 @@ public final class IdlePositions {
         }
     }
 
-    /** Gives every position a message to wait for. */
-    public static void addLag(Side side, Broker broker) throws IOException {
-        for (int number = 0; number < TOPICS; number++) {
-            for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
-                broker.admin().send(topic(side, number), queueId, Map.of(), new byte[1]);
-            }
-        }
-    }
-
-    private static String topic(Side side, int number) {
-        return "idle-" + side.name() + "-" + number;
-    }
-
     private static long countIn(Tidemark tidemark) throws TidemarkException {
         return tidemark.client().listGroups().stream()
                 .filter(group -> group.group().startsWith("group-"))
@@ -61,7 +48,7 @@ public final class IdlePositions {
     private static Map<String, Map<Integer, Long>> createIdleTopics(Side side, Broker broker) throws IOException {
         Map<String, Map<Integer, Long>> table = new HashMap<>();
         for (int number = 0; number < TOPICS; number++) {
-            String topic = topic(side, number);
+            String topic = "idle-" + side.name() + "-" + number;
             broker.admin().createTopic(topic, Traffic.QUEUES);
             Map<Integer, Long> offsets = new HashMap<>();
             for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {

@@ -1,4 +1,0 @@
-@NullMarked
-package io.tidemark.bench.history;
-
-import org.jspecify.annotations.NullMarked;
