@@ -89,7 +89,7 @@
         <rocketmq493.version>4.9.3</rocketmq493.version>
         <!-- A release that is too old for the broker plug-in. One scenario runs it. -->
         <rocketmq45.version>4.5.0</rocketmq45.version>
-        <!-- Older 5.x releases and the gRPC client, which scripts/scenarios runs as processes. -->
+        <!-- Older 5.x releases and the gRPC client, which scripts/dev/scenarios runs as processes. -->
         <rocketmq51.version>5.1.4</rocketmq51.version>
         <rocketmq53.version>5.3.3</rocketmq53.version>
         <rocketmq550.version>5.5.0</rocketmq550.version>
@@ -107,7 +107,7 @@
         </rocketmq.clients>
         <!-- The npm package that one scenario installs. -->
         <rocketmq-client-nodejs.version>1.0.8</rocketmq-client-nodejs.version>
-        <!-- Systems that scripts/peers benchmarks. The build does not use them. -->
+        <!-- Systems that scripts/dev/peers benchmarks. The build does not use them. -->
         <rheakv.version>1.3.15.bugfix</rheakv.version>
         <kafka.version>4.3.1</kafka.version>
         <jetcd.version>0.8.5</jetcd.version>
@@ -119,7 +119,7 @@
         <nullaway.version>0.14.3</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-        <!-- The programs that scripts/test-chart takes from conda-forge. -->
+        <!-- The programs that scripts/dev/test-chart takes from conda-forge. -->
         <coredns.version>1.8.4</coredns.version>
         <etcd.version>3.4.16</etcd.version>
         <helm.version>4.2.0</helm.version>

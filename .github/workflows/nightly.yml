@@ -43,7 +43,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/tools
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/build
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/scenarios chaos --seed "$GITHUB_RUN_NUMBER"
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/dev/scenarios chaos --seed "$GITHUB_RUN_NUMBER"
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
@@ -78,7 +78,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/test-image --docker
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/dev/test-image --docker
 
   # The commands of docs/operating/containers.md. No other test pulls the published base images.
   compose:
@@ -113,4 +113,4 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
-      - run: scripts/scan
+      - run: scripts/dev/scan

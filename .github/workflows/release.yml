@@ -16,7 +16,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/test-image --docker
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/dev/test-image --docker
 
   release:
     runs-on: ubuntu-24.04
@@ -29,6 +29,6 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
-      - run: scripts/release "$GITHUB_REF_NAME" --upload
+      - run: scripts/dev/release "$GITHUB_REF_NAME" --upload
         env:
           GH_TOKEN: ${{ github.token }}

@@ -22,7 +22,7 @@ jobs:
         with:
           java: ${{ matrix.java }}
       # Root may install tools, and create mounts and network namespaces.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/lint --strict
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/dev/lint --strict
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/test --strict
       - if: failure()
         uses: actions/upload-artifact@v6

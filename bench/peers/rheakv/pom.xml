@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The jars of this peer, for scripts/peers. No part of the build: nothing of Tidemark is compiled against them. -->
+<!-- The jars of this peer, for scripts/dev/peers. No part of the build: nothing of Tidemark is compiled against them. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

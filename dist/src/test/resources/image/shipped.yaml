@@ -1,4 +1,4 @@
-# Overrides compose.yaml: the images of scripts/test-image, no swap, no route out and no port on the host.
+# Overrides compose.yaml: the images of scripts/dev/test-image, no swap, no route out and no port on the host.
 x-image: &image
   image: localhost/tidemark-test/node
   pull_policy: never

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A copy of scripts/test and scripts/lint, with stand-ins for the programs that they run. */
+/** A copy of scripts/test and scripts/dev/lint, with stand-ins for the programs that they run. */
 class TestScriptTest {
 
     private static final String MAVEN = """
@@ -24,11 +24,12 @@ class TestScriptTest {
     @Test
     void theLongRunCountsTheStaticChecksAndGoesOnToTheTests(@TempDir Path root) throws IOException {
         Files.createDirectories(root.resolve("scripts/lib"));
+        Files.createDirectories(root.resolve("scripts/dev"));
         Files.createDirectories(root.resolve("bin"));
-        for (String file : List.of("scripts/test", "scripts/lint", "scripts/lib/toolchain.sh", "scripts/lib/java.sh")) {
+        for (String file : List.of("scripts/test", "scripts/dev/lint", "scripts/lib/toolchain.sh", "scripts/lib/java.sh")) {
             Files.copy(Path.of("..", file), root.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
-        for (String file : List.of("scripts/build", "scripts/examples", "bin/shellcheck", "bin/actionlint")) {
+        for (String file : List.of("scripts/build", "scripts/dev/examples", "bin/shellcheck", "bin/actionlint")) {
             standIn(root.resolve(file), "exit 0");
         }
         // The test must install nothing.

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the jars that {@code scripts/examples} has built from {@code examples/}, against real nodes and a real broker. */
+/** Runs the jars that {@code scripts/dev/examples} has built from {@code examples/}, against real nodes and a real broker. */
 @Tag("slow")
 @ExtendWith(Deployment.Shared.class)
 @EnabledIfSystemProperty(

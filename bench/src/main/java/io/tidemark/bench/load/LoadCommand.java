@@ -30,7 +30,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** {@code scripts/load}. */
+/** {@code scripts/dev/load}. */
 @Command(
         name = "load",
         mixinStandardHelpOptions = true,
@@ -42,13 +42,13 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  scripts/load --server 127.0.0.1:10921                          8 connections, 64 in flight on each",
-            "  scripts/load --server 127.0.0.1:10921 --in-flight 1024 --seconds 60 --json result.json",
-            "  scripts/load --server 127.0.0.1:10921 --rate 20000             open loop at 20,000 " + "requests/s",
-            "  scripts/load --server 127.0.0.1:10921 --queries 100            only linearizable " + "queries",
-            "  scripts/load --server 127.0.0.1:10921 --batches 100            only batches of 16 " + "positions",
-            "  scripts/load --server 127.0.0.1:10921 --through follower       the same through a follower",
-            "  scripts/load --server 127.0.0.1:10921 --tls-ca ca.crt          the same with TLS"
+            "  scripts/dev/load --server 127.0.0.1:10921                          8 connections, 64 in flight on each",
+            "  scripts/dev/load --server 127.0.0.1:10921 --in-flight 1024 --seconds 60 --json result.json",
+            "  scripts/dev/load --server 127.0.0.1:10921 --rate 20000             open loop at 20,000 " + "requests/s",
+            "  scripts/dev/load --server 127.0.0.1:10921 --queries 100            only linearizable " + "queries",
+            "  scripts/dev/load --server 127.0.0.1:10921 --batches 100            only batches of 16 " + "positions",
+            "  scripts/dev/load --server 127.0.0.1:10921 --through follower       the same through a follower",
+            "  scripts/dev/load --server 127.0.0.1:10921 --tls-ca ca.crt          the same with TLS"
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:finished without errors", "1:error responses, or a connection failed", "2:usage error"})

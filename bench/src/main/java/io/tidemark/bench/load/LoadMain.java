@@ -3,7 +3,7 @@ package io.tidemark.bench.load;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
-/** The entry point of {@code scripts/load}. */
+/** The entry point of {@code scripts/dev/load}. */
 public final class LoadMain {
 
     private LoadMain() {}

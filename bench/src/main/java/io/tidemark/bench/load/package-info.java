@@ -1,5 +1,5 @@
 /**
- * The load generator behind {@code scripts/load}: sends RocketMQ requests over a few connections and measures
+ * The load generator behind {@code scripts/dev/load}: sends RocketMQ requests over a few connections and measures
  * throughput and latency. Uses the {@code core} and {@code client} modules.
  */
 @NullMarked

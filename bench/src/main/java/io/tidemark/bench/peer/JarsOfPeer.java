@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The jars that {@code scripts/peers} has downloaded for one system, with their dependencies and nothing of Tidemark's.
+ * The jars that {@code scripts/dev/peers} has downloaded for one system, with their dependencies and nothing of Tidemark's.
  *
  * @param directory may be missing
  * @param artifact the artifact that has the system's version

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code scripts/peers}. */
+/** {@code scripts/dev/peers}. */
 @Command(
         name = "peers",
         mixinStandardHelpOptions = true,
@@ -182,7 +182,7 @@ final class PeersCommand implements Callable<Integer> {
     }
 
     private String command(PeersPlan plan) {
-        return "scripts/peers --rounds %d --seconds %d --warm-up %d%s%s"
+        return "scripts/dev/peers --rounds %d --seconds %d --warm-up %d%s%s"
                 .formatted(
                         plan.rounds(),
                         plan.counted().toSeconds(),

@@ -3,7 +3,7 @@ package io.tidemark.bench.peer;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
-/** The entry point of {@code scripts/peers}. */
+/** The entry point of {@code scripts/dev/peers}. */
 public final class PeersMain {
 
     private PeersMain() {}

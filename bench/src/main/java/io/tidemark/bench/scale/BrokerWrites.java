@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** The broker plug-in's workload in {@code scripts/peers}: simulated brokers that write without a pause. */
+/** The broker plug-in's workload in {@code scripts/dev/peers}: simulated brokers that write without a pause. */
 public final class BrokerWrites implements AutoCloseable {
 
     /** One in this many positions moves with each write. */

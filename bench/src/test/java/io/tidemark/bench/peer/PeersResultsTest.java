@@ -18,7 +18,7 @@ class PeersResultsTest {
     @TempDir
     Path directory;
 
-    private final PeersResults results = new PeersResults("scripts/peers", "abc", "2 processors", "today", List.of())
+    private final PeersResults results = new PeersResults("scripts/dev/peers", "abc", "2 processors", "today", List.of())
             .with(row("Tidemark x", "", 300, 100, 200))
             .with(row("Theirs", "", 50, 100, 40))
             .with(new PeersResults.Row("Absent", "nowhere", "no jar", List.of()));
@@ -36,7 +36,7 @@ class PeersResultsTest {
     @Test
     void medianOfTwoRoundsIsTheWorseOneForTidemark() throws IOException {
         PeersResults two = new PeersResults(
-                "scripts/peers",
+                "scripts/dev/peers",
                 "abc",
                 "2 processors",
                 "today",
@@ -50,7 +50,7 @@ class PeersResultsTest {
     void reportsTheWorkloadsThatOnlyTidemarkTakes() throws IOException {
         PeersResults.Round round = new PeersResults.Round(
                 Map.of("cold 8 x 64", new Speed(110, 1, 2), "plug-in 8 x 1024", new Speed(200, 3, 4)));
-        PeersResults ours = PeersResults.endingNow("scripts/peers", "abc", "2 processors")
+        PeersResults ours = PeersResults.endingNow("scripts/dev/peers", "abc", "2 processors")
                 .with(new PeersResults.Row("Tidemark x", "somewhere", "", List.of(round)));
 
         assertThat(Files.readAllLines(ours.write(directory)))

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The load of scripts/test-chart, which runs in a pod with the command line's variables. Each of its commits creates a
+ * The load of scripts/dev/test-chart, which runs in a pod with the command line's variables. Each of its commits creates a
  * position, so no later commit can hide a lost one. For each line of input, it reads back all acknowledged commits and
  * prints a report in JSON. The report's failures and longest gap are those since the previous report.
  */

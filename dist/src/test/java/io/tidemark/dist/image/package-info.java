@@ -1,4 +1,4 @@
-/** Tests of the image in a real container engine. {@code scripts/test-image} builds the images and runs them. */
+/** Tests of the image in a real container engine. {@code scripts/dev/test-image} builds the images and runs them. */
 @NullMarked
 package io.tidemark.dist.image;
 

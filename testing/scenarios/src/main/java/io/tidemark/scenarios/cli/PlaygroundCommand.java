@@ -64,7 +64,7 @@ final class PlaygroundCommand implements Callable<Integer> {
         try (FileChannel lock = FileChannel.open(lockFile, CREATE, WRITE)) {
             if (lock.tryLock() == null) {
                 out.println("A playground is already running in " + directory.path()
-                        + ". End it with Ctrl-C in its terminal, or use scripts/scenarios playground --dir DIR.");
+                        + ". End it with Ctrl-C in its terminal, or use scripts/dev/scenarios playground --dir DIR.");
                 return 1;
             }
             Runner runner = new Runner(directory.path(), new Options(1, false), out);

@@ -121,7 +121,7 @@ final class RunCommand implements Callable<Integer> {
                             .toList();
             };
             if (matches.isEmpty()) {
-                throw usageError("there is no scenario " + name + "; see 'scripts/scenarios list'");
+                throw usageError("there is no scenario " + name + "; see 'scripts/dev/scenarios list'");
             }
             matches.forEach(scenario -> selected.putIfAbsent(scenario.name(), scenario));
         }

@@ -6,7 +6,7 @@ import org.awaitility.Awaitility;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The entry point of {@code scripts/scenarios}. */
+/** The entry point of {@code scripts/dev/scenarios}. */
 @Command(
         name = "scenarios",
         description = "Compares real RocketMQ brokers with and without the broker plug-in.",

@@ -1,4 +1,4 @@
-/** Program: the commands of {@code scripts/scenarios}. */
+/** Program: the commands of {@code scripts/dev/scenarios}. */
 @NullMarked
 package io.tidemark.scenarios.cli;
 

@@ -41,7 +41,7 @@ final class LoadedBroker {
         IdlePositions.startWith(side, broker);
     }
 
-    static Broker install(Side side, String instance) throws IOException {
+    private static Broker install(Side side, String instance) throws IOException {
         Broker broker = side.broker(instance, Distribution.V5_5, JavaRuntime.current());
         List.of("-Xms1g", "-Xmx1g", "-XX:TieredStopAtLevel=4").forEach(broker::addJvmOption);
         broker.set("mappedFileSizeCommitLog", 256 << 20);

@@ -53,7 +53,7 @@ public final class PlaygroundTour implements Scenario {
                 new ProcessBuilder(
                         "env",
                         "--default-signal=INT",
-                        Machine.tree().resolve("scripts/scenarios").toString(),
+                        Machine.tree().resolve("scripts/dev/scenarios").toString(),
                         "playground",
                         "--minutes=15",
                         "--dir=" + stage.directory().resolve("a user's directory")));

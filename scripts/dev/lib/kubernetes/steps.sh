@@ -1,16 +1,16 @@
 # shellcheck shell=bash
-# The steps of scripts/test-chart. Each begins with the release that the last one left. Source this file after setting $root.
+# The steps of scripts/dev/test-chart. Each begins with the release that the last one left. Source this file after setting $root.
 
 # shellcheck source=scripts/lib/toolchain.sh
 source "${root:?}/scripts/lib/toolchain.sh"
-# shellcheck source=scripts/lib/kubernetes/cluster.sh
-source "$root/scripts/lib/kubernetes/cluster.sh"
-# shellcheck source=scripts/lib/kubernetes/manual.sh
-source "$root/scripts/lib/kubernetes/manual.sh"
-# shellcheck source=scripts/lib/kubernetes/checks.sh
-source "$root/scripts/lib/kubernetes/checks.sh"
-# shellcheck source=scripts/lib/kubernetes/security.sh
-source "$root/scripts/lib/kubernetes/security.sh"
+# shellcheck source=scripts/dev/lib/kubernetes/cluster.sh
+source "$root/scripts/dev/lib/kubernetes/cluster.sh"
+# shellcheck source=scripts/dev/lib/kubernetes/manual.sh
+source "$root/scripts/dev/lib/kubernetes/manual.sh"
+# shellcheck source=scripts/dev/lib/kubernetes/checks.sh
+source "$root/scripts/dev/lib/kubernetes/checks.sh"
+# shellcheck source=scripts/dev/lib/kubernetes/security.sh
+source "$root/scripts/dev/lib/kubernetes/security.sh"
 
 readonly domain=tidemark-headless.default.svc.cluster.local example=charts/tidemark/examples/broker.yaml
 

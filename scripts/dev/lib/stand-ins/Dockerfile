@@ -1,4 +1,4 @@
-# A stand-in for apache/rocketmq, with its user, directories and Java 8. scripts/lib/images.sh assembles the context.
+# A stand-in for apache/rocketmq, with its user, directories and Java 8. scripts/dev/lib/images.sh assembles the context.
 ARG JRE_IMAGE
 FROM ${JRE_IMAGE}
 ARG ROCKETMQ_VERSION

@@ -3,7 +3,7 @@
 # The base images are stand-ins, made from Debian, conda-forge and Maven Central. Their parts are kept in target/stand-ins.
 
 # shellcheck source=scripts/lib/toolchain.sh
-source "${BASH_SOURCE[0]%/*}/toolchain.sh"
+source "${BASH_SOURCE[0]%/*}/../../lib/toolchain.sh"
 
 # No real image has this prefix, so a test never replaces a developer's tag.
 readonly images=localhost/tidemark-test stand_ins=${root:?}/target/stand-ins
@@ -17,7 +17,7 @@ start_podman() {
         apt_install Podman podman runc netavark aardvark-dns iptables iproute2
     # Not in target/, because the path of a socket is limited to 107 bytes.
     podman_directory=$(mktemp -d /var/tmp/tidemark-podman.XXXXXX)
-    "$root/scripts/lib/private-podman" "$podman_directory" &>"$podman_directory/log" &
+    "$root/scripts/dev/lib/private-podman" "$podman_directory" &>"$podman_directory/log" &
     podman_pid=$! deadline=$((SECONDS + 60))
     export CONTAINER_HOST=unix://$podman_directory/socket DOCKER_HOST=unix://$podman_directory/socket
     unset CONTAINER_CONNECTION DOCKER_CONTEXT
@@ -53,9 +53,9 @@ need_rocketmq() { # VERSION CONTEXT
         cp -R "$stand_ins/java8/jre" "$2"
         mkdir -p "$home"/{bin,conf}
     fi
-    for name in mqbroker mqnamesrv mqadmin; do cp "$root/scripts/lib/stand-ins/launcher" "$home/bin/$name"; done
-    cp "$root/scripts/lib/stand-ins/mqshutdown" "$home/bin"
-    cp "$root/scripts/lib/stand-ins/Dockerfile" "$2"
+    for name in mqbroker mqnamesrv mqadmin; do cp "$root/scripts/dev/lib/stand-ins/launcher" "$home/bin/$name"; done
+    cp "$root/scripts/dev/lib/stand-ins/mqshutdown" "$home/bin"
+    cp "$root/scripts/dev/lib/stand-ins/Dockerfile" "$2"
 }
 
 # Builds the stand-ins $images/jre and $images/rocketmq. On them, builds $images/node and $images/broker from the real

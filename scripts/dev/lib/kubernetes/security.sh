@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The steps of scripts/test-chart that concern certificates and accounts. steps.sh sources this file.
+# The steps of scripts/dev/test-chart that concern certificates and accounts. steps.sh sources this file.
 
 as_outsider() { # ARGUMENT... of "tidemark"
     kubectl exec outsider -- tidemark "$@" --server "tidemark-0.${domain:?}:10911"
