@@ -26,7 +26,8 @@ class TestScriptTest {
         Files.createDirectories(root.resolve("scripts/lib"));
         Files.createDirectories(root.resolve("scripts/dev"));
         Files.createDirectories(root.resolve("bin"));
-        for (String file : List.of("scripts/test", "scripts/dev/lint", "scripts/lib/toolchain.sh", "scripts/lib/java.sh")) {
+        for (String file :
+                List.of("scripts/test", "scripts/dev/lint", "scripts/lib/toolchain.sh", "scripts/lib/java.sh")) {
             Files.copy(Path.of("..", file), root.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
         for (String file : List.of("scripts/build", "scripts/dev/examples", "bin/shellcheck", "bin/actionlint")) {

@@ -18,7 +18,8 @@ class PeersResultsTest {
     @TempDir
     Path directory;
 
-    private final PeersResults results = new PeersResults("scripts/dev/peers", "abc", "2 processors", "today", List.of())
+    private final PeersResults results = new PeersResults(
+                    "scripts/dev/peers", "abc", "2 processors", "today", List.of())
             .with(row("Tidemark x", "", 300, 100, 200))
             .with(row("Theirs", "", 50, 100, 40))
             .with(new PeersResults.Row("Absent", "nowhere", "no jar", List.of()));

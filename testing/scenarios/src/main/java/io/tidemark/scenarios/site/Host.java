@@ -21,7 +21,8 @@ final class Host implements AutoCloseable {
     Host(Path root, String... wrapper) throws IOException {
         this.root = Files.createDirectories(root);
         List<String> command = new ArrayList<>(List.of(wrapper));
-        command.addAll(List.of(Machine.tree().resolve("scripts/dev/lib/test-host").toString(), root.toString()));
+        command.addAll(
+                List.of(Machine.tree().resolve("scripts/dev/lib/test-host").toString(), root.toString()));
         this.process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(root.resolve("console.log").toFile())
