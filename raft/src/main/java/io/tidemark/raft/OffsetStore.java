@@ -4,7 +4,6 @@ import io.tidemark.core.offset.BrokerChanges;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.OffsetView;
-import io.tidemark.raft.history.History;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -114,9 +113,6 @@ public interface OffsetStore {
      * @param reader runs under the table's lock, and must not return null
      */
     <T> void read(Function<OffsetView, T> reader, ReadListener<T> listener);
-
-    /** Returns this node's record of the table's past. */
-    History history();
 
     /** Returns the claims in this node's table, ordered by broker name. They can be stale. Never blocks. */
     List<Claim> claims();

@@ -15,7 +15,6 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.raft.cluster.Leadership;
-import io.tidemark.raft.history.History;
 import io.tidemark.raft.identity.BootstrapFile;
 import io.tidemark.raft.identity.BootstrapRecord;
 import io.tidemark.raft.identity.NodeStorage;
@@ -26,7 +25,6 @@ import io.tidemark.raft.read.TakeOverRead;
 import io.tidemark.raft.read.Watches;
 import io.tidemark.raft.snapshot.NodeSnapshots;
 import io.tidemark.raft.start.StoreStartException;
-import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.thread.ResourceStack;
 import io.tidemark.raft.write.BrokerPace;
 import io.tidemark.raft.write.FormatGate;
@@ -94,25 +92,21 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
      * Joins or bootstraps this node's cluster, loads the stored state and starts Raft. Blocks while initial members are
      * missing; an interrupt cancels the wait.
      *
+     * @param storage the directory of these settings, whose inspection may have started; the store closes it
+     * @param subscribe called once, before the first entry is applied
      * @throws StoreStartException if the node must not start, for example because its data is corrupt, wiped or from
      *     another cluster; the message says what to do
      * @throws IOException if the Raft address cannot be bound, or the certificate cannot be used
      */
-    public static ReplicatedOffsetStore open(StoreSettings settings, StoreHost host)
-            throws StoreStartException, IOException {
-        return open(settings, host, new NodeStorage(new DataDirectory(settings.rootDir(), settings.logPath())));
-    }
-
-    /**
-     * Opens a store, as {@link #open(StoreSettings, StoreHost)} does.
-     *
-     * @param storage the directory of these settings, whose inspection may have started; the store closes it
-     */
-    public static ReplicatedOffsetStore open(StoreSettings settings, StoreHost host, NodeStorage storage)
+    public static ReplicatedOffsetStore open(
+            StoreSettings settings,
+            StoreHost host,
+            NodeStorage storage,
+            Function<EntrySubscriber.Source, EntrySubscriber> subscribe)
             throws StoreStartException, IOException {
         ResourceStack resources = new ResourceStack();
         try {
-            StoreAssembly parts = new StoreAssembly(settings, host, storage, resources);
+            StoreAssembly parts = new StoreAssembly(settings, host, storage, subscribe, resources);
             parts.start();
             return new ReplicatedOffsetStore(parts);
         } catch (Throwable e) {
@@ -304,11 +298,6 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     @Override
     public <T> void read(Function<OffsetView, T> reader, ReadListener<T> listener) {
         reads.submit(new SmallRead<>(FormatLevel.HISTORY, reader, listener, reads.deadlineFromNow()));
-    }
-
-    @Override
-    public History history() {
-        return parts.history;
     }
 
     @Override

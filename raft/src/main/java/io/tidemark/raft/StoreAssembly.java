@@ -32,8 +32,6 @@ import io.tidemark.raft.election.EarlyElection;
 import io.tidemark.raft.election.JraftGroup;
 import io.tidemark.raft.forward.CommitForwarder;
 import io.tidemark.raft.forward.ForwardedCommitReceiver;
-import io.tidemark.raft.history.store.MisdatedTimes;
-import io.tidemark.raft.history.store.NodeHistory;
 import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.EstablishedIdentity;
 import io.tidemark.raft.identity.IdentitySettings;
@@ -74,6 +72,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
 
 /**
  * The composition root of the raft module. The constructor creates and wires every part of a store, and {@link #start}
@@ -118,7 +117,6 @@ final class StoreAssembly {
     final PeerChannels channels;
     final NodeAdministration administration;
     final NodeSnapshots snapshots;
-    final NodeHistory history;
     final EntryEffects effects;
     final OffsetStateMachine stateMachine;
 
@@ -127,6 +125,7 @@ final class StoreAssembly {
 
     private final StoreSettings settings;
     private final StoreHost host;
+    private final EntrySubscriber subscriber;
     private final DeferredFaults faults;
     private final StartFault startFault = new StartFault();
     private final NodeStorage storage;
@@ -137,7 +136,12 @@ final class StoreAssembly {
     private final HandoverHistory handovers = new HandoverHistory(System::nanoTime);
 
     /** Locks the data directory, opens the Raft port and establishes the node's identity, which can block. */
-    StoreAssembly(StoreSettings settings, StoreHost host, NodeStorage storage, ResourceStack resources)
+    StoreAssembly(
+            StoreSettings settings,
+            StoreHost host,
+            NodeStorage storage,
+            Function<EntrySubscriber.Source, EntrySubscriber> subscribe,
+            ResourceStack resources)
             throws StoreStartException, IOException {
         this.settings = settings;
         this.host = host;
@@ -210,25 +214,27 @@ final class StoreAssembly {
                 host.troubles(),
                 host.observer(),
                 startFault,
-                this::saveHistory,
+                this::fileSaved,
                 corruption -> faults.accept(new StoreFault(
                         corruption.getMessage() + "; the next start checks the log and reports what to do",
                         true,
                         corruption))));
-        history = resources.add(new NodeHistory(
-                settings.history(),
-                NodeHistory.Site.of(settings, identity.clusterId(), table),
+        subscriber = resources.add(subscribe.apply(new EntrySubscriber.Source(
+                settings,
+                identity.clusterId(),
                 table,
                 listener -> reads.submit(
                         new SmallRead<>(FormatLevel.HISTORY, OffsetView::summary, listener, reads.deadlineFromNow())),
                 channels,
-                host.troubles()));
-        effects = new EntryEffects(table, watches, groupWatches, feeds, feedWatches, brokerFeeds, history.recorder());
+                peers.clock()::nowMillis,
+                host.troubles())));
+        effects =
+                new EntryEffects(table, watches, groupWatches, feeds, feedWatches, brokerFeeds, subscriber.recorder());
         stateMachine = new OffsetStateMachine(table, leadership, snapshots, effects, faults);
     }
 
-    private void saveHistory(TableSummary saved, Runnable durable) {
-        history.recorder().fileSaved(saved, durable);
+    private void fileSaved(TableSummary saved, Runnable durable) {
+        subscriber.recorder().fileSaved(saved, durable);
     }
 
     private OffsetCommitBatcher createBatcher() {
@@ -304,10 +310,7 @@ final class StoreAssembly {
         batcher.start();
         reads.start();
         connections.start();
-        MisdatedTimes misdated =
-                new MisdatedTimes(directory.misdatedFile(), table, peers.clock()::nowMillis, host.troubles());
-        history.exclude(misdated);
-        history.start();
+        subscriber.start();
 
         storage.tables().forget();
         nodeIdentity.respondWith(localMember::confirmedMembership, members::addresses);
@@ -319,7 +322,7 @@ final class StoreAssembly {
                         () -> nodeIdentity.standing(identity, members.addresses()),
                         addressRecord,
                         host.troubles()))
-                .start(misdated::check, () -> nodeIdentity.checkSplit(identity, members.addresses()));
+                .start(subscriber::check, () -> nodeIdentity.checkSplit(identity, members.addresses()));
         resources
                 .add(new LogStallWatch(
                         snapshots.serviceFactory()::logWriteInFlight,

@@ -2,7 +2,6 @@ package io.tidemark.raft;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.tls.TlsFiles;
-import io.tidemark.raft.history.HistorySettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +34,6 @@ import java.util.Optional;
  * @param logBytesMax the log size above which a snapshot does not wait for a follower that is copying the previous one
  * @param sync whether log, meta and snapshots are fsynced
  * @param tls the files for TLS on the Raft port; empty for plain connections
- * @param history how much history the node keeps
  * @param waitWhenEmpty whether a node without usable data waits for an operator's command instead of exiting
  * @param raftListenAddress the local address of the Raft port; by default, this node's address in {@code members}
  */
@@ -61,7 +59,6 @@ public record StoreSettings(
         long logBytesMax,
         boolean sync,
         Optional<TlsFiles> tls,
-        HistorySettings history,
         boolean waitWhenEmpty,
         BindAddress raftListenAddress) {
 

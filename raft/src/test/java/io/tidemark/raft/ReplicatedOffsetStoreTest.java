@@ -9,7 +9,6 @@ import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.StoreSettings.MemberAddress;
-import io.tidemark.raft.history.store.NodeHistory;
 import io.tidemark.raft.write.RecordingCommit;
 import io.tidemark.testkit.OwnThread;
 import java.nio.file.Files;
@@ -98,8 +97,7 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
         ReplicatedOffsetStore store = store(node);
         assertThat(commit(store, 1)).startsWith("committed@");
         CompletableFuture<Boolean> resumed = new CompletableFuture<>();
-        // Blocks the history's writer, as a large sample does.
-        ((NodeHistory) store.history()).recorder().fileSaved(store.status().table(), resumed::join);
+        subscribersDone = resumed;
         CompletableFuture<String> backup;
         try {
             TableChange set = TableChange.set(List.of(new Position(PositionKey.of("", "t", "g", 0), 5)));

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.raft.history.store.NodeHistory;
 import io.tidemark.raft.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,9 +63,7 @@ class StartFromFileTest extends ThreeStores {
 
     @Test
     void notBeforeTheHistoryHasStoredTheirEvents() throws Exception {
-        ReplicatedOffsetStore store = store(node);
-        // Blocks the history's writer, as a slow disk or a large sample does.
-        ((NodeHistory) store.history()).recorder().fileSaved(store.status().table(), resumed::join);
+        subscribersDone = resumed;
 
         requireNoRecordUntilResumed();
     }

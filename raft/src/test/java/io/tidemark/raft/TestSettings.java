@@ -1,7 +1,6 @@
 package io.tidemark.raft;
 
 import io.tidemark.raft.StoreSettings.MemberAddress;
-import io.tidemark.raft.history.HistorySettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +35,6 @@ public final class TestSettings {
                 1 << 30,
                 true,
                 Optional.empty(),
-                HistorySettings.DEFAULT,
                 false,
                 StoreSettings.memberAddress(nodeId, members));
     }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.offset.TableSummary;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.StoreStatus.Role;
+import io.tidemark.raft.identity.NodeStorage;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.thread.Threads;
 import io.tidemark.testkit.OwnThread;
 import java.nio.file.Path;
@@ -25,13 +28,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three stores in one process, over real sockets and real files. */
-abstract class ThreeStores {
+public abstract class ThreeStores {
 
     @TempDir
     Path directory;
 
     final List<MemberAddress> members = new ArrayList<>();
-    final Map<String, ReplicatedOffsetStore> stores = new TreeMap<>();
+    protected final Map<String, ReplicatedOffsetStore> stores = new TreeMap<>();
+    /** Completes once the subscribers have stored what they were told. A test replaces it to imitate a slow disk or a large sample. */
+    volatile CompletableFuture<?> subscribersDone = CompletableFuture.completedFuture(true);
+
     private final List<StoreFault> faults = new CopyOnWriteArrayList<>();
 
     private final ScheduledExecutorService timer = Threads.scheduler("test-timer");
@@ -56,7 +62,7 @@ abstract class ThreeStores {
         assertThat(faults).isEmpty();
     }
 
-    ReplicatedOffsetStore open(String nodeId, boolean form) {
+    protected ReplicatedOffsetStore open(String nodeId, boolean form) {
         Path root = directory.resolve(nodeId);
         try {
             return ReplicatedOffsetStore.open(
@@ -67,22 +73,38 @@ abstract class ThreeStores {
                             faults::add,
                             Runnable::run,
                             timer,
-                            new BootstrapGate(System::nanoTime)));
+                            new BootstrapGate(System::nanoTime)),
+                    new NodeStorage(new DataDirectory(root, root.resolve("raft/log"))),
+                    this::subscribe);
         } catch (Exception e) {
             throw new IllegalStateException(nodeId, e);
         }
+    }
+
+    protected EntrySubscriber subscribe(EntrySubscriber.Source source) {
+        return () -> new AppliedEntries() {
+            @Override
+            public CompletableFuture<?> snapshotSaving(long index) {
+                return subscribersDone;
+            }
+
+            @Override
+            public void fileSaved(TableSummary state, Runnable durable) {
+                CompletableFuture<?> unused = subscribersDone.thenRun(durable);
+            }
+        };
     }
 
     StoreObserver observer(String nodeId) {
         return new StoreObserver() {};
     }
 
-    ReplicatedOffsetStore store(String nodeId) {
+    protected ReplicatedOffsetStore store(String nodeId) {
         return Objects.requireNonNull(stores.get(nodeId), nodeId);
     }
 
     /** Waits until every open store knows the same leader, and returns its id. */
-    String leader() {
+    protected String leader() {
         return await("all stores know the same leader")
                 .atMost(30, TimeUnit.SECONDS)
                 .until(
@@ -94,7 +116,7 @@ abstract class ThreeStores {
                 .get(0);
     }
 
-    static RecordingRead<Integer> change(OffsetStore store, TableChange change) {
+    protected static RecordingRead<Integer> change(OffsetStore store, TableChange change) {
         RecordingRead<Integer> result = new RecordingRead<>();
         store.change(change, new ChangeListener() {
             @Override
@@ -110,7 +132,7 @@ abstract class ThreeStores {
         return result;
     }
 
-    static void awaitCaughtUp(ReplicatedOffsetStore follower, ReplicatedOffsetStore leader) {
+    protected static void awaitCaughtUp(ReplicatedOffsetStore follower, ReplicatedOffsetStore leader) {
         long applied = leader.figures().appliedIndex();
         await("the follower has applied index " + applied)
                 .atMost(30, TimeUnit.SECONDS)

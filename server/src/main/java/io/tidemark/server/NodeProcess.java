@@ -1,7 +1,6 @@
 package io.tidemark.server;
 
 import io.tidemark.core.version.BuildVersion;
-import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFault;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.start.Troubles;
@@ -190,7 +189,7 @@ final class NodeProcess {
             logWriter.every(15, gain::save);
             open.peers().ifPresent(lag::start);
             open.peers().ifPresent(listener.brokerMembers()::start);
-            startServing(open.store(), store, settings.brokerName());
+            startServing(open, store, settings.brokerName());
 
             NodeExitCode code = ending.join();
             LOG.info("node={} is stopping: {}", settings.store().nodeId(), code);
@@ -221,13 +220,13 @@ final class NodeProcess {
      * Starts serving from the open store. Writes and linearizable reads are enabled once brokerName is known to match
      * the stored data; on a mismatch the node exits.
      */
-    private void startServing(OffsetStore open, StartingStore store, String brokerName) throws InterruptedException {
-        BrokerNameCheck check = new BrokerNameCheck(brokerName, open, ending);
+    private void startServing(OpenStore open, StartingStore store, String brokerName) throws InterruptedException {
+        BrokerNameCheck check = new BrokerNameCheck(brokerName, open.store(), ending);
         try {
             check.checkLoaded();
-            store.opened(open, check::whyNotYet);
+            store.opened(open.store(), check::whyNotYet);
             if (check.checkCommitted()) {
-                store.checked();
+                store.checked(open.history());
             }
         } catch (SettingsException e) {
             errors.println(e.getMessage());
@@ -255,7 +254,7 @@ final class NodeProcess {
             }
         }
         try {
-            return storeFactory.open(settings.store(), host);
+            return storeFactory.open(settings, host);
         } finally {
             synchronized (openerLock) {
                 opener = null;

@@ -3,6 +3,7 @@ package io.tidemark.server;
 import io.tidemark.raft.ReplicatedOffsetStore;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.StoreSettings;
+import io.tidemark.raft.history.store.NodeHistory;
 import io.tidemark.raft.identity.NodeStorage;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.DirectoryInUseException;
@@ -11,10 +12,12 @@ import io.tidemark.raft.start.StartCancelledException;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.server.audit.AuditLog;
+import io.tidemark.server.settings.ServerSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,14 +44,18 @@ final class ReplicatedStoreFactory implements StoreFactory {
     }
 
     @Override
-    public StoreFactory.OpenStore open(StoreSettings settings, StoreHost host)
+    public StoreFactory.OpenStore open(ServerSettings settings, StoreHost host)
             throws NodeStartException, InterruptedException {
         NodeStorage storage = Objects.requireNonNull(prepared, "prepare was not called");
         prepared = null;
         try {
-            ReplicatedOffsetStore store = ReplicatedOffsetStore.open(settings, host, storage);
+            CompletableFuture<NodeHistory> history = new CompletableFuture<>();
+            ReplicatedOffsetStore store = ReplicatedOffsetStore.open(settings.store(), host, storage, source -> {
+                history.complete(NodeHistory.of(settings.history(), source));
+                return history.join();
+            });
             auditBootstrap(store, new LogFileWatch(host.troubles()));
-            return new StoreFactory.OpenStore(store, Optional.of(store.peers()), store::close);
+            return new StoreFactory.OpenStore(store, history.join(), Optional.of(store.peers()), store::close);
         } catch (StartCancelledException e) {
             throw new InterruptedException(e.getMessage());
         } catch (NodeWipedException e) {

@@ -30,6 +30,7 @@ import io.tidemark.raft.TableListener;
 import io.tidemark.raft.Watch;
 import io.tidemark.raft.history.History;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.server.request.NodeStore;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * request, so that clients get an error instead of "not found" or a timeout. Once the real store is open, it first
  * receives only what cannot mislead a client: status, administration and stale reads. Thread-safe.
  */
-final class StartingStore implements OffsetStore {
+final class StartingStore implements NodeStore {
 
     /**
      * Delay before a plain commit or a linearizable query is rejected. Clients that retry without a backoff would otherwise
@@ -66,6 +67,8 @@ final class StartingStore implements OffsetStore {
     /** Serves commits, changes and linearizable reads. */
     private volatile OffsetStore trusted;
 
+    private volatile History history = new UnavailableHistory(() -> STARTING);
+
     /**
      * @param troubles the node's warnings, which say what it is waiting for
      * @param delayed runs a task after {@link #REJECTION_DELAY}
@@ -85,11 +88,13 @@ final class StartingStore implements OffsetStore {
      */
     void opened(OffsetStore opened, Supplier<StoreFailure> whyNotChecked) {
         trusted = new Rejecting(nodeId, troubles, delayed, whyNotChecked);
+        history = new UnavailableHistory(whyNotChecked);
         current = opened;
     }
 
     /** Delegates all requests from now on, because the settings match the stored data. */
-    void checked() {
+    void checked(History opened) {
+        history = opened;
         trusted = current;
     }
 
@@ -194,7 +199,7 @@ final class StartingStore implements OffsetStore {
 
     @Override
     public History history() {
-        return trusted.history();
+        return history;
     }
 
     @Override
@@ -330,11 +335,6 @@ final class StartingStore implements OffsetStore {
         @Override
         public <T> void read(Function<OffsetView, T> reader, ReadListener<T> listener) {
             listener.failed(why.get());
-        }
-
-        @Override
-        public History history() {
-            return new UnavailableHistory(why);
         }
 
         @Override

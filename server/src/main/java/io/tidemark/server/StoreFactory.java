@@ -4,6 +4,9 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.StoreSettings;
+import io.tidemark.raft.history.History;
+import io.tidemark.server.request.NodeStore;
+import io.tidemark.server.settings.ServerSettings;
 import java.util.Optional;
 
 /** Opens a node's store. */
@@ -16,7 +19,7 @@ interface StoreFactory {
      * @throws NodeStartException if the store cannot be opened; the message says why and what to do
      * @throws InterruptedException if shutdown is requested while the node waits for other members
      */
-    OpenStore open(StoreSettings settings, StoreHost host) throws NodeStartException, InterruptedException;
+    OpenStore open(ServerSettings settings, StoreHost host) throws NodeStartException, InterruptedException;
 
     /** Begins the part of {@link #open} that needs no port, in the background. Errors are left to {@link #open}. */
     default void prepare(StoreSettings settings) {}
@@ -30,11 +33,11 @@ interface StoreFactory {
      * @param peers the channels to the other members
      * @param close transfers leadership, writes a snapshot and unlocks the directory; blocks until that is done
      */
-    record OpenStore(OffsetStore store, Optional<PeerMessages> peers, Runnable close) {
+    record OpenStore(OffsetStore store, History history, Optional<PeerMessages> peers, Runnable close) {
 
         /** Creates a store that has no Raft port. */
-        OpenStore(OffsetStore store, Runnable close) {
-            this(store, Optional.empty(), close);
+        OpenStore(NodeStore store, Runnable close) {
+            this(store, store.history(), Optional.empty(), close);
         }
     }
 }

@@ -6,7 +6,6 @@ import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -174,8 +173,8 @@ class ArchitectureTest {
             .and()
             .haveNameNotMatching(RAFT_ENTRY_POINTS)
             .should()
-            .dependOnClassesThat(resideInAPackage("io.tidemark.raft.*..")
-                    .and(not(resideInAnyPackage("io.tidemark.raft.start", "io.tidemark.raft.history"))));
+            .dependOnClassesThat(
+                    resideInAPackage("io.tidemark.raft.*..").and(not(resideInAPackage("io.tidemark.raft.start"))));
 
     @ArchTest
     static final ArchRule raftInternalsDoNotKnowTheirAssembly = noClasses()
@@ -186,13 +185,23 @@ class ArchitectureTest {
             .haveNameMatching(RAFT_ENTRY_POINTS);
 
     @ArchTest
-    static final ArchRule serverUsesOnlyTheApiOfRaft = noClasses()
+    static final ArchRule serverAndHistoryUseOnlyTheApiOfRaft = noClasses()
             .that()
-            .resideInAPackage("io.tidemark.server..")
+            .resideInAnyPackage("io.tidemark.server..", "io.tidemark.raft.history..")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(
-                    "io\\.tidemark\\.raft\\.(admin|apply|cluster|forward|history\\.store|node|read|recovery|rpc|snapshot|write)\\..*");
+                    "io\\.tidemark\\.raft\\.(admin|apply|cluster|forward|node|read|recovery|rpc|snapshot|write)\\..*");
+
+    @ArchTest
+    static final ArchRule onlyTheFactoryKnowsTheStoreOfTheHistory = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.tidemark.raft.history.store")
+            .and()
+            .doNotBelongToAnyOf(ReplicatedStoreFactory.class)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.tidemark.raft.history.store");
 
     @ArchTest
     static final ArchRule threadsAreCreatedInOnePlace = noClasses()

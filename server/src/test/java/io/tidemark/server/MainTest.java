@@ -64,7 +64,7 @@ class MainTest {
                     (settings, host) -> {
                         System.out.println("open");
                         return new OpenStore(
-                                new StartingStore(settings.nodeId(), host.troubles(), Runnable::run),
+                                new StartingStore(settings.store().nodeId(), host.troubles(), Runnable::run),
                                 () -> System.out.println("store closed"));
                     },
                     arguments);

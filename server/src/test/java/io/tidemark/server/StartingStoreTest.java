@@ -48,7 +48,7 @@ class StartingStoreTest {
             assertThat(result(store, ReadConsistency.STALE)).isEqualTo("a table");
             assertThat(result(store, ReadConsistency.LINEARIZABLE)).isEqualTo("no leader");
 
-            store.checked();
+            store.checked(open.history());
             assertThat(result(store, ReadConsistency.LINEARIZABLE)).isEqualTo("a table");
         }
     }

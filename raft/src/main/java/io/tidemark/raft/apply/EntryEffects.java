@@ -10,6 +10,8 @@ import io.tidemark.core.offset.ChangeObserver;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.offset.TableSummary;
+import io.tidemark.raft.AppliedEntries;
+import io.tidemark.raft.EntryChanges;
 import io.tidemark.raft.read.BrokerFeeds;
 import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.Watches;

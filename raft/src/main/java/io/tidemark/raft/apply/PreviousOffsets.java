@@ -3,6 +3,7 @@ package io.tidemark.raft.apply;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.raft.EntryChanges;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -17,6 +17,8 @@ import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.RowSelection;
+import io.tidemark.raft.AppliedEntries;
+import io.tidemark.raft.EntryChanges;
 import io.tidemark.raft.read.BrokerFeeds;
 import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.Watches;

@@ -10,6 +10,7 @@ import io.tidemark.server.http.HttpResource;
 import io.tidemark.server.lag.Lag;
 import io.tidemark.server.remoting.RequestObserver;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.NodeStore;
 import io.tidemark.server.verdict.BrokerMembers;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -71,7 +72,7 @@ public final class NodeMetrics implements AutoCloseable {
      * @param ready supplies whether the node is ready
      * @param connections supplies the number of client connections
      */
-    public synchronized void watch(OffsetStore store, BooleanSupplier ready, IntSupplier connections) {
+    public synchronized void watch(NodeStore store, BooleanSupplier ready, IntSupplier connections) {
         unregistered.add(() -> new NodeGauges(registry, store, ready, connections)::refresh);
         unregistered.add(() -> new HistoryGauges(registry, () -> store.history().status())::refresh);
     }

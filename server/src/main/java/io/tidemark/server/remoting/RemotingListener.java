@@ -9,13 +9,13 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.audit.AuditLog;
 import io.tidemark.server.lag.Lag;
 import io.tidemark.server.limit.ClientLimits;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.NodeStore;
 import io.tidemark.server.routing.RequestAudit;
 import io.tidemark.server.routing.RequestHandlers;
 import io.tidemark.server.routing.RequestRouter;
@@ -76,7 +76,7 @@ public final class RemotingListener implements AutoCloseable {
     private RemotingListener(
             ListenSettings settings,
             @Nullable ServerTls tls,
-            OffsetStore store,
+            NodeStore store,
             Lag lag,
             String brokerName,
             String clientAddress,
@@ -119,7 +119,7 @@ public final class RemotingListener implements AutoCloseable {
      */
     public static RemotingListener start(
             ListenSettings settings,
-            OffsetStore store,
+            NodeStore store,
             Lag lag,
             String brokerName,
             String clientAddress,

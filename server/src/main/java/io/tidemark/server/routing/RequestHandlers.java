@@ -51,6 +51,7 @@ import io.tidemark.server.handler.rocketmq.RocketMqResetHandler;
 import io.tidemark.server.handler.rocketmq.TopicHandlers;
 import io.tidemark.server.lag.Lag;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.NodeStore;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.TableScans;
 import io.tidemark.server.verdict.BrokerMembers;
@@ -64,7 +65,7 @@ public final class RequestHandlers {
 
     /** Returns all handlers, by request code. */
     public static Map<Integer, RequestHandler> of(
-            OffsetStore store,
+            NodeStore store,
             Lag lag,
             BrokerMembers members,
             BrokerNames brokers,
@@ -126,7 +127,7 @@ public final class RequestHandlers {
 
     /** Returns the handlers for history, bookmarks and the group watch. */
     private static Map<Integer, RequestHandler> history(
-            OffsetStore store, BrokerNames brokers, TableScans scans, AccessControl access) {
+            NodeStore store, BrokerNames brokers, TableScans scans, AccessControl access) {
         HistoryHandlers history = new HistoryHandlers(store, brokers, access, scans.bodyBytesMax());
         BookmarkHandlers bookmarks = new BookmarkHandlers(store, scans);
         return Map.ofEntries(

@@ -1,6 +1,7 @@
 package io.tidemark.server.settings;
 
 import io.tidemark.raft.StoreSettings;
+import io.tidemark.raft.history.HistorySettings;
 import io.tidemark.server.lag.MeteredGroups;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param http the HTTP listener
  * @param allowAnyoneToChangeOffsets whether the node may start with an unprotected client port or Raft port
  * @param store replication and storage
+ * @param history how much history the node keeps
  * @param shown all settings except secrets, in the order of conf/tidemark.conf
  */
 public record ServerSettings(
@@ -30,6 +32,7 @@ public record ServerSettings(
         HttpSettings http,
         boolean allowAnyoneToChangeOffsets,
         StoreSettings store,
+        HistorySettings history,
         List<ShownSetting> shown) {
 
     /**

@@ -197,7 +197,6 @@ final class SettingsLoader {
                 value(keys.logBytesMax),
                 value(keys.sync),
                 tls.raft(),
-                new HistorySettings(Duration.ofHours(value(keys.historyRetentionHours)), value(keys.historyBytesMax)),
                 value(keys.waitWhenEmpty),
                 raftListenAddress());
         List<String> hostNames = new ArrayList<>(value(keys.httpHostNames));
@@ -222,6 +221,7 @@ final class SettingsLoader {
                 http,
                 value(keys.allowAnyoneToChangeOffsets),
                 store,
+                new HistorySettings(Duration.ofHours(value(keys.historyRetentionHours)), value(keys.historyBytesMax)),
                 shown());
     }
 

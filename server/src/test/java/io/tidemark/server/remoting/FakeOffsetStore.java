@@ -27,7 +27,6 @@ import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.GroupChanges;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.raft.OffsetQuery;
-import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.QueryListener;
 import io.tidemark.raft.ReadConsistency;
 import io.tidemark.raft.ReadListener;
@@ -45,6 +44,7 @@ import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.PendingRead;
 import io.tidemark.raft.read.SmallRead;
 import io.tidemark.raft.read.Watches;
+import io.tidemark.server.request.NodeStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,7 +63,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A single-node store without replication. It responds on its own thread, as the real one does. */
-public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
+public final class FakeOffsetStore implements NodeStore, AutoCloseable {
 
     private final OffsetTable table = new OffsetTable();
     private final ExecutorService thread = Executors.newSingleThreadExecutor();

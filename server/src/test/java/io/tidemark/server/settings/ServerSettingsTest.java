@@ -73,12 +73,12 @@ class ServerSettingsTest {
 
     @Test
     void historyIsKeptForAWeekUnlessConfiguredOtherwise() throws Exception {
-        assertThat(load(LEAST).store().history()).isEqualTo(HistorySettings.DEFAULT);
+        assertThat(load(LEAST).history()).isEqualTo(HistorySettings.DEFAULT);
 
         ServerSettings settings = load(LEAST
                 + "historyRetentionHours=0\nhistoryBytesMax=16777216\ngroupMetricsMax=7\ngroupTopicMetrics=true\n");
 
-        assertThat(settings.store().history()).isEqualTo(new HistorySettings(Duration.ZERO, 16 << 20));
+        assertThat(settings.history()).isEqualTo(new HistorySettings(Duration.ZERO, 16 << 20));
         assertThat(settings.meteredGroups().max()).isEqualTo(7);
         assertThat(settings.meteredGroups().byTopic()).isTrue();
         assertThat(problemsOfFile(Map.of("historyBytesMax", "1000")))

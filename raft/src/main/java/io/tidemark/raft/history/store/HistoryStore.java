@@ -1,7 +1,7 @@
 package io.tidemark.raft.history.store;
 
 import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.raft.apply.EntryChanges;
+import io.tidemark.raft.EntryChanges;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

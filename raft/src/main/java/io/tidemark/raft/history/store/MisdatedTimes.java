@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * The periods in which the table's time was ahead of real time. That time never goes back, so after an entry of a leader whose clock was
  * ahead, all entries get its time until real time has caught up. A read by time would miss them. Thread-safe.
  */
-public final class MisdatedTimes {
+final class MisdatedTimes {
     private static final Logger LOG = LoggerFactory.getLogger(MisdatedTimes.class);
     private static final String TROUBLE = "clock";
 
@@ -46,7 +46,7 @@ public final class MisdatedTimes {
     /** Why the last access to the file failed; empty if it succeeded. Guarded by this. */
     private String failure = "";
 
-    public MisdatedTimes(Path file, OffsetTable table, LongSupplier clockMillis, Troubles troubles) {
+    MisdatedTimes(Path file, OffsetTable table, LongSupplier clockMillis, Troubles troubles) {
         this.file = file;
         this.table = table;
         this.clockMillis = clockMillis;
@@ -54,7 +54,7 @@ public final class MisdatedTimes {
     }
 
     /** Compares the table's time with the clock. Call it regularly, on a thread that may wait for the disk. */
-    public synchronized void check() {
+    synchronized void check() {
         syncFile();
         long tableMillis = table.summary().timeMillis();
         long now = clockMillis.getAsLong();

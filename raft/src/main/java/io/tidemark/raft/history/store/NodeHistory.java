@@ -4,12 +4,12 @@ import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.TableSummary;
+import io.tidemark.raft.AppliedEntries;
+import io.tidemark.raft.EntrySubscriber;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
-import io.tidemark.raft.StoreSettings;
-import io.tidemark.raft.apply.AppliedEntries;
 import io.tidemark.raft.history.AsOf;
 import io.tidemark.raft.history.ExportPart;
 import io.tidemark.raft.history.History;
@@ -27,6 +27,7 @@ import io.tidemark.raft.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * A node's history: records the applied entries, serves reads, and fills gaps from the other nodes. Creating and starting
  * it does no I/O on the caller's thread.
  */
-public final class NodeHistory implements History, AutoCloseable {
+public final class NodeHistory implements History, EntrySubscriber {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -59,18 +60,7 @@ public final class NodeHistory implements History, AutoCloseable {
      * @param bootstrap the restore or recovery that created the cluster, if this is the first start after it
      * @param spareBytes the free space on the history's disk that the log and the snapshots do not need
      */
-    public record Site(Path root, String clusterId, Optional<BootstrapRecord> bootstrap, LongSupplier spareBytes) {
-
-        /** Describes a node. Call it before the node reports its bootstrap, which deletes the record. */
-        public static Site of(StoreSettings settings, String clusterId, OffsetTable table) {
-            DataDirectory directory = new DataDirectory(settings.rootDir(), settings.logPath());
-            return new Site(
-                    directory.root(),
-                    clusterId,
-                    new BootstrapFile(directory).peek(),
-                    new SpareSpace(directory, settings, table));
-        }
-    }
+    public record Site(Path root, String clusterId, Optional<BootstrapRecord> bootstrap, LongSupplier spareBytes) {}
 
     /**
      * Creates the history.
@@ -101,19 +91,40 @@ public final class NodeHistory implements History, AutoCloseable {
         this.reads = new HistoryReads(writer, linearizableRead);
     }
 
-    /** Returns the listener for the state machine. It works before {@link #start}. */
+    /** Creates a store's history. Call it before the node reports its bootstrap, which deletes the record. */
+    public static NodeHistory of(HistorySettings settings, Source source) {
+        DataDirectory directory =
+                new DataDirectory(source.settings().rootDir(), source.settings().logPath());
+        Site site = new Site(
+                directory.root(),
+                source.clusterId(),
+                new BootstrapFile(directory).peek(),
+                new SpareSpace(directory, source.settings(), source.table()));
+        NodeHistory history = new NodeHistory(
+                settings, site, source.table(), source.linearizableRead(), source.peers(), source.troubles());
+        history.exclude(
+                new MisdatedTimes(directory.misdatedFile(), source.table(), source.clockMillis(), source.troubles()));
+        return history;
+    }
+
+    @Override
     public AppliedEntries recorder() {
         return settings.isOff() ? AppliedEntries.NONE : writer.recorder();
     }
 
-    /** Starts the background work. Call it once the node knows its members. */
+    @Override
     public void start() {
         start(CHECK_INTERVAL);
     }
 
     /** Makes reads reject these times. */
-    public void exclude(MisdatedTimes times) {
+    void exclude(MisdatedTimes times) {
         misdated = times;
+    }
+
+    @Override
+    public void check() {
+        Objects.requireNonNull(misdated, "a store's history has a clock").check();
     }
 
     private void requireDated(long timeMillis, HistoryReads.Access access) throws HistoryReads.Failure {
@@ -291,7 +302,6 @@ public final class NodeHistory implements History, AutoCloseable {
         return Math.max(1, Math.min(max, PAGE_POSITIONS_MAX));
     }
 
-    /** Closes the history. Call it after the state machine has stopped. */
     @Override
     public void close() {
         filler.close();

@@ -13,7 +13,7 @@ import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.report.BrokerNote;
-import io.tidemark.raft.apply.EntryChanges;
+import io.tidemark.raft.EntryChanges;
 import io.tidemark.raft.history.HistoryEvent;
 import java.util.ArrayList;
 import java.util.Collections;

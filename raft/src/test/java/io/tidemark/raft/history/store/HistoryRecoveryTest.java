@@ -1,10 +1,12 @@
 package io.tidemark.raft.history.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.core.offset.ChangeKind;
-import io.tidemark.raft.apply.EntryChanges;
+import io.tidemark.raft.AppliedEntries;
+import io.tidemark.raft.EntryChanges;
 import io.tidemark.raft.history.AsOf;
 import io.tidemark.raft.history.HistoryEvent;
 import io.tidemark.raft.history.HistoryPage;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowingConsumer;
@@ -48,6 +51,30 @@ class HistoryRecoveryTest extends HistoryFixture {
         commit(3 * MINUTE, 0, 6);
         commit(4 * MINUTE, 0, 7);
         return reset;
+    }
+
+    @Test
+    void aSnapshotAndAPublishedFileWaitUntilTheirEventsAreStored() throws Exception {
+        commit(0, 0, 100);
+        SimulatedNode node = replay(node());
+        node.awaitRecording();
+        AppliedEntries recorder = node.history().recorder();
+        CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+        CompletableFuture<Boolean> durable = new CompletableFuture<>();
+        CompletableFuture<?> saving;
+        try {
+            // Blocks the writer, as a slow disk or a large sample does.
+            recorder.fileSaved(node.summary(), resumed::join);
+            long reset = reset(SECOND, 0, 5);
+            node.catchUp(log);
+            recorder.fileSaved(node.summary(), () -> durable.complete(true));
+            saving = recorder.snapshotSaving(reset);
+            await().during(200, TimeUnit.MILLISECONDS).until(() -> !saving.isDone() && !durable.isDone());
+        } finally {
+            resumed.complete(true);
+        }
+
+        CompletableFuture.allOf(saving, durable).get(30, TimeUnit.SECONDS);
     }
 
     @Test

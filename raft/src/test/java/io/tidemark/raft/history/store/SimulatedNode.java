@@ -9,12 +9,12 @@ import io.tidemark.core.offset.ChangeObserver;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.TableSummary;
+import io.tidemark.raft.AppliedEntries;
+import io.tidemark.raft.EntryChanges;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
-import io.tidemark.raft.apply.AppliedEntries;
-import io.tidemark.raft.apply.EntryChanges;
 import io.tidemark.raft.history.AsOf;
 import io.tidemark.raft.history.ExportPart;
 import io.tidemark.raft.history.History;
@@ -108,6 +108,10 @@ final class SimulatedNode implements AutoCloseable {
 
     NodeHistory history() {
         return Objects.requireNonNull(history);
+    }
+
+    TableSummary summary() {
+        return table.summary();
     }
 
     int index() {

@@ -16,7 +16,6 @@ import io.tidemark.core.report.BrokerEvent;
 import io.tidemark.core.report.BrokerFacts;
 import io.tidemark.core.report.SiteReport;
 import io.tidemark.core.report.SkipHistory;
-import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.history.History;
@@ -27,6 +26,7 @@ import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Need;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.NodeStore;
 import io.tidemark.server.request.ReadResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.scan.ScanResponder;
@@ -44,14 +44,14 @@ import org.jspecify.annotations.Nullable;
  * A node that is cut off cannot relay, and the failed read sends the client to another node.
  */
 public final class VerdictHandlers {
-    private final OffsetStore store;
+    private final NodeStore store;
     private final BrokerNames brokers;
     private final BrokerMembers members;
     private final TableScans scans;
     private final AccessControl access;
 
     public VerdictHandlers(
-            OffsetStore store, BrokerNames brokers, BrokerMembers members, TableScans scans, AccessControl access) {
+            NodeStore store, BrokerNames brokers, BrokerMembers members, TableScans scans, AccessControl access) {
         this.store = store;
         this.brokers = brokers;
         this.members = members;

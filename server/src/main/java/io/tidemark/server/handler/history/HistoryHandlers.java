@@ -13,7 +13,6 @@ import io.tidemark.core.protocol.HistoryRequestHeader;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.OperationRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.history.AsOf;
 import io.tidemark.raft.history.EventFilter;
@@ -26,6 +25,7 @@ import io.tidemark.server.access.Caller;
 import io.tidemark.server.access.Need;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.NodeStore;
 import io.tidemark.server.request.ReadResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.ResponsePermits;
@@ -45,7 +45,7 @@ public final class HistoryHandlers {
     /** The size that a page cannot exceed, even with the longest names and reasons. */
     private static final int PAGE_BYTES_MAX = 8 << 20;
 
-    private final OffsetStore store;
+    private final NodeStore store;
     private final BrokerNames brokers;
     private final AccessControl access;
     private final int eventPositionsMax;
@@ -53,7 +53,7 @@ public final class HistoryHandlers {
     private final ResponsePermits permits = new ResponsePermits(RESPONSES_MAX, "pages of history");
 
     /** @param bodyBytesMax the largest body that fits in a frame */
-    public HistoryHandlers(OffsetStore store, BrokerNames brokers, AccessControl access, int bodyBytesMax) {
+    public HistoryHandlers(NodeStore store, BrokerNames brokers, AccessControl access, int bodyBytesMax) {
         this.store = store;
         this.brokers = brokers;
         this.access = access;

@@ -1,4 +1,4 @@
-package io.tidemark.raft.apply;
+package io.tidemark.raft;
 
 import java.util.Arrays;
 

@@ -1,4 +1,4 @@
-package io.tidemark.raft.apply;
+package io.tidemark.raft;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.offset.TableSummary;

@@ -1,28 +1,37 @@
-package io.tidemark.raft;
+package io.tidemark.raft.history.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.tidemark.core.command.ConditionalPosition;
 import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.raft.GroupChanges.Change;
+import io.tidemark.raft.EntrySubscriber;
+import io.tidemark.raft.FailureKind;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.RecordingRead;
+import io.tidemark.raft.TableChange;
+import io.tidemark.raft.ThreeStores;
 import io.tidemark.raft.history.HistoryEvent;
 import io.tidemark.raft.history.HistoryPage;
 import io.tidemark.raft.history.HistoryRange;
-import java.time.Duration;
+import io.tidemark.raft.history.HistorySettings;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Authored changes, history and group watches in a cluster of three stores. */
+/** Authored changes and their history in a cluster of three stores. */
 @Tag("slow")
 class ReplicatedHistoryTest extends ThreeStores {
 
     private static final PositionKey KEY = PositionKey.of("", "t", "g", 0);
     private static final Author AUTHOR = new Author(ChangeKind.RESET, "ops", "10.0.0.7", "replay", 0, 0);
+
+    private final Map<String, NodeHistory> histories = new ConcurrentHashMap<>();
 
     private static List<Position> at(long offset) {
         return List.of(new Position(KEY, offset));
@@ -32,38 +41,17 @@ class ReplicatedHistoryTest extends ThreeStores {
         return TableChange.commitIf(List.of(new ConditionalPosition(new Position(KEY, offset), expected)), null);
     }
 
-    private static RecordingRead<GroupChanges> watch(OffsetStore store, long since) {
-        RecordingRead<GroupChanges> changes = new RecordingRead<>();
-        store.watchGroup("g", since, Duration.ofMinutes(5), changes);
-        return changes;
+    @Override
+    protected EntrySubscriber subscribe(EntrySubscriber.Source source) {
+        NodeHistory history = NodeHistory.of(HistorySettings.DEFAULT, source);
+        histories.put(source.settings().nodeId(), history);
+        return history;
     }
 
-    private static HistoryPage<HistoryEvent> events(OffsetStore store) {
+    private HistoryPage<HistoryEvent> events(String node) {
         RecordingRead<HistoryPage<HistoryEvent>> page = new RecordingRead<>();
-        store.history().events(HistoryRange.of("g"), "", 100, page);
+        Objects.requireNonNull(histories.get(node)).events(HistoryRange.of("g"), "", 100, page);
         return page.awaitResult();
-    }
-
-    @Test
-    void everyNodeWakesTheWatchesOfTheChangedGroupOnly() {
-        OffsetStore leader = store(leader());
-        long first = change(leader, TableChange.set(at(10))).awaitRevision();
-        stores.values()
-                .forEach(store -> assertThat(watch(store, -1).awaitRevision()).isEqualTo(first));
-        List<RecordingRead<GroupChanges>> watches =
-                stores.values().stream().map(store -> watch(store, first)).toList();
-
-        change(leader, TableChange.set(List.of(new Position(PositionKey.of("", "t", "other", 0), 1))))
-                .awaitResult();
-        change(leader, TableChange.set(at(10))).awaitResult();
-        long moved = change(leader, TableChange.set(at(11))).awaitRevision();
-
-        for (RecordingRead<GroupChanges> watch : watches) {
-            assertThat(watch.awaitResult().changes())
-                    .extracting(Change::key, Change::before, Change::after, Change::revision)
-                    .containsExactly(tuple(KEY, 10L, 11L, moved));
-        }
-        assertThat(watch(leader, first - 1).awaitResult().relist()).isTrue();
     }
 
     @Test
@@ -88,7 +76,7 @@ class ReplicatedHistoryTest extends ThreeStores {
         long deleted =
                 change(through, TableChange.deleteBookmark("b", "g").by(AUTHOR)).awaitRevision();
 
-        HistoryPage<HistoryEvent> page = events(store(leader));
+        HistoryPage<HistoryEvent> page = events(leader);
         store(follower).close();
         stores.put(follower, open(follower, false));
         awaitCaughtUp(store(follower), store(leader));
@@ -97,7 +85,6 @@ class ReplicatedHistoryTest extends ThreeStores {
         assertThat(page.items()).map(HistoryEvent::revision).containsExactly(deleted, created, reset, rewind);
         assertThat(page.items().get(2).author()).isEqualTo(AUTHOR);
         assertThat(page.items().get(2).changes()).containsExactly(new HistoryEvent.Change(KEY, 8, 3));
-        assertThat(stores.values())
-                .allSatisfy(store -> assertThat(events(store)).isEqualTo(page));
+        assertThat(stores.keySet()).allSatisfy(node -> assertThat(events(node)).isEqualTo(page));
     }
 }
