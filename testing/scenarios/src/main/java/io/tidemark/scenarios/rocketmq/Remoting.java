@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
@@ -43,6 +44,8 @@ public final class Remoting implements AutoCloseable {
             throws IOException {
         RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
         fields.forEach((name, value) -> request.addExtField(name, value.toString()));
+        // RocketMQ 4 sends no reset to a consumer whose heartbeat has no version.
+        request.setVersion(MQVersion.CURRENT_VERSION);
         request.setBody(body);
         try {
             return client.invokeSync(address, request, timeout.toMillis());
