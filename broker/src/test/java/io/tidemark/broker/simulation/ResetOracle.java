@@ -40,6 +40,8 @@ final class ResetOracle {
         SECOND_REQUEST,
         /** A consumer has given up its queue within 30 s of a commit that Tidemark does not have. Its successor repeats messages. */
         EARLY_STOP,
+        /** A lite pull consumer has kept its old offset for 20 s before its heartbeat. The broker says that it cannot tell. */
+        LATE_HEARTBEAT,
         /** Two masters have followed each other before either had copied the reset's offsets. The second says so in a notice. */
         DIVERGED
     }
@@ -437,6 +439,13 @@ final class ResetOracle {
         }
         // An application may leave a reset that it, or another consumer, has read from.
         reset.isOver |= consumer.kind.assigns() && isStored && reset.takenOn != null;
+        if (isStored
+                && reset.takenOn != null
+                && consumer.heartbeatMillis >= 20_000
+                && status != null
+                && status.sign == ResetSign.UNSEEN) {
+            exempt(reset, Exemption.LATE_HEARTBEAT);
+        }
         long reached = reset.commits.isEmpty() ? reset.target : reset.commits.get(reset.commits.size() - 1).offset;
         if (reset.takenOn != null
                 && reached == commit.value()

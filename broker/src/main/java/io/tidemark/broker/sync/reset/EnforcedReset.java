@@ -140,10 +140,13 @@ final class EnforcedReset extends Reset {
     }
 
     /** Reports that a client commits at or beyond the target. If the reset still waits, the client has got there by itself. */
-    void pass(Client client, long offset, boolean hasPulledBefore) {
+    void pass(Client client, long offset, boolean hasPulledBefore, boolean wasUntold) {
         release();
         if (waits()) {
             become(hasPulledBefore ? ResetSign.PASSED : ResetSign.UNSEEN, client, offset);
+        } else if (wasUntold && isFollowed() && offset > queue.stored()) {
+            // It may overwrite the progress of the consumer that has followed.
+            become(ResetSign.UNSEEN, client, offset);
         }
     }
 

@@ -102,7 +102,7 @@ final class Reader {
             // It pulls from a slave, or not at all.
             start();
         } else if (readNanos != null && reset.now() - readNanos >= DOUBT_NANOS && state.mayHaveReached(offset)) {
-            reset.pass(client, offset, state.firstPull != NONE && state.firstPull < reset.target);
+            reset.pass(client, offset, state.firstPull != NONE && state.firstPull < reset.target, isUntold());
             state = new Current();
         }
         boolean isProgress = state.commit(sender, offset);
@@ -150,8 +150,9 @@ final class Reader {
             later.requested.addAll(requested);
             return later;
         }
-        if (state instanceof Told && !willQuery() && later.state.firstPull == ((Told) state).offset) {
-            drainFrom(later.state.firstPull, true);
+        long pulled = later.state.firstPull;
+        if (state instanceof Told && !willQuery() && pulled == ((Told) state).offset && jumpsTo(pulled)) {
+            drainFrom(pulled, true);
         }
         ownMax = Math.max(ownMax, later.ownMax);
         if (later.asked != NONE) {
@@ -302,6 +303,7 @@ final class Reader {
         @Override
         long pull(Sender sender, long pulled) {
             firstPull = firstPull == NONE ? pulled : firstPull;
+            reads(reset.isFollowed() && !wasSentRequest && pulled >= offset);
             if (wasSentRequest && willQuery()) {
                 reset.endLongPollsWithin(WAKE_NANOS);
             }
@@ -418,7 +420,7 @@ final class Reader {
         @Override
         boolean commit(Sender sender, long offset) {
             if (offset == reset.target) {
-                reset.pass(client, offset, false);
+                reset.pass(client, offset, false, false);
             } else if (!reset.isLost()) {
                 reset.become(sign, client, offset);
             }
