@@ -16,6 +16,12 @@ public record Release(String version, String commit, Path tree) {
 
     private static final String LIST = "releases.txt";
 
+    /** Returns the latest release. The tests run only its programs beside this build, and know the others by their {@link Fixture}s. */
+    public static Release predecessor() {
+        List<Release> all = all();
+        return all.get(all.size() - 1);
+    }
+
     /** Returns the releases, oldest first. */
     public static List<Release> all() {
         Path root = Machine.tree();
@@ -49,6 +55,6 @@ public record Release(String version, String commit, Path tree) {
 
     /** Returns the message for a test that is skipped because the release is not built. */
     public String requirement() {
-        return "needs release " + version + " in " + tree + "; build it with scripts/build --releases";
+        return "needs release " + version + " in " + tree + "; build it with scripts/build --releases " + version;
     }
 }
