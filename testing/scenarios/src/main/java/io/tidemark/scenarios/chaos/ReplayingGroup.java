@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.chaos;
 
-import static io.tidemark.scenarios.safety.RawGroup.allAt;
+import static io.tidemark.scenarios.run.IdleGroup.allAt;
 import static io.tidemark.scenarios.safety.Trial.holdsWithin;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 

@@ -9,6 +9,7 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Build;
@@ -108,18 +109,18 @@ final class Promotions {
         if (side.hasPlugin()) {
             // The master's next write is still in the link when the link is cut.
             links.forEach(link -> link.delay(Duration.ofMillis(400)));
-            trial.tidemark().reset(master, side.topic(), side.group(), RawGroup.allAt(0));
+            trial.tidemark().reset(master, side.topic(), side.group(), IdleGroup.allAt(0));
         } else {
             master.admin().resetByTime(side.topic(), side.group(), 1);
         }
         Tidemark.awaitValue(
-                "the master's offsets", () -> master.admin().offsets(side.topic(), side.group()), RawGroup.allAt(0));
+                "the master's offsets", () -> master.admin().offsets(side.topic(), side.group()), IdleGroup.allAt(0));
         links.forEach(Link::cut);
         trial.group().consumeUpTo(master, LATE);
         Tidemark.awaitValue(
                 "the slave's offsets",
                 () -> pair.slave().admin().offsets(side.topic(), side.group()),
-                RawGroup.allAt(LATE));
+                IdleGroup.allAt(LATE));
         return trial.finish(pair.failOver());
     }
 }

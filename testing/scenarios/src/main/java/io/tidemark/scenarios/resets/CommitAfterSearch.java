@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.resets;
 
-import static io.tidemark.scenarios.safety.RawGroup.allAt;
+import static io.tidemark.scenarios.run.IdleGroup.allAt;
 
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Remoting;

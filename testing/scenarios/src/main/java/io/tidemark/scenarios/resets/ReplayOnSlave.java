@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.resets;
 
-import static io.tidemark.scenarios.safety.RawGroup.allAt;
+import static io.tidemark.scenarios.run.IdleGroup.allAt;
 import static io.tidemark.scenarios.safety.Trial.holdsWithin;
 
 import io.tidemark.scenarios.clients.CountingConsumer;

@@ -5,6 +5,7 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -74,7 +75,7 @@ public final class Resets {
         // mqadmin exits with code 0 even if it fails.
         mqadmin.awaitExit();
         side.stage().report().check(side.name() + ": mqadmin resets all queues without an error", () -> {
-            Report.requireEqual("offsets", broker.admin().offsets(side.topic(), side.group()), RawGroup.allAt(0));
+            Report.requireEqual("offsets", broker.admin().offsets(side.topic(), side.group()), IdleGroup.allAt(0));
             Report.requireEqual(
                     "errors",
                     mqadmin.printed().stream()
@@ -115,7 +116,7 @@ public final class Resets {
 
         broker.admin().updateSetting("useServerSideResetOffset", false);
         if (side.hasPlugin()) {
-            trial.tidemark().reset(broker, side.topic(), side.group(), RawGroup.allAt(0));
+            trial.tidemark().reset(broker, side.topic(), side.group(), IdleGroup.allAt(0));
         } else {
             broker.admin().resetByTime(side.topic(), side.group(), 1);
         }

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.resets;
 
-import static io.tidemark.scenarios.safety.RawGroup.allAt;
+import static io.tidemark.scenarios.run.IdleGroup.allAt;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.tidemark.client.TidemarkException;

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.safety;
 
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.rocketmq.Broker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ public record OffsetFile(Broker broker, String row) {
         broker.process().await(broker + " has saved the offset " + offset, () -> {
             String text = Files.readString(broker.offsetFile());
             content.set(text);
-            return offsetsIn(text).equals(RawGroup.allAt(offset));
+            return offsetsIn(text).equals(IdleGroup.allAt(offset));
         });
         return Objects.requireNonNull(content.get());
     }

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.safety;
 
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.SingleRequest;
 import io.tidemark.scenarios.run.Side;
@@ -51,15 +52,6 @@ public final class RawGroup {
         this.name = side.group();
     }
 
-    /** Returns the same offset for each queue. */
-    public static Map<Integer, Long> allAt(long offset) {
-        Map<Integer, Long> offsets = new TreeMap<>();
-        for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
-            offsets.put(queueId, offset);
-        }
-        return offsets;
-    }
-
     public static long idOf(MessageExt message) {
         return ByteBuffer.wrap(message.getBody()).getLong();
     }
@@ -71,7 +63,7 @@ public final class RawGroup {
         broker.process()
                 .await(
                         "the queues of " + broker + " end at " + end,
-                        () -> broker.admin().ends(topic, Traffic.QUEUES).equals(allAt(end)));
+                        () -> broker.admin().ends(topic, Traffic.QUEUES).equals(IdleGroup.allAt(end)));
     }
 
     /** Sends messages with a delay level to each queue, and waits until the schedule topic has them. */

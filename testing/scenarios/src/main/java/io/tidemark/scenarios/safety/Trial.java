@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.safety;
 
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
@@ -91,7 +92,7 @@ public final class Trial {
 
     public void awaitInTidemark(Broker broker, long offset) {
         if (side.hasPlugin()) {
-            tidemark().awaitOffsets(broker, side.topic(), side.group(), RawGroup.allAt(offset));
+            tidemark().awaitOffsets(broker, side.topic(), side.group(), IdleGroup.allAt(offset));
         }
     }
 
@@ -142,7 +143,7 @@ public final class Trial {
 
     /** Returns whether Tidemark has this offset for each queue. */
     public boolean isInTidemark(Broker broker, long offset) throws TidemarkException {
-        return tidemark().offsets(broker, side.topic(), side.group()).equals(RawGroup.allAt(offset));
+        return tidemark().offsets(broker, side.topic(), side.group()).equals(IdleGroup.allAt(offset));
     }
 
     /** Returns the broker's offset file, for this side's group. */

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.survivor;
 
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Side;
@@ -60,7 +61,7 @@ final class Groups {
         Tidemark.awaitValue(
                 "the offsets of " + consumer.group() + " in " + master,
                 () -> master.admin().offsets(side.topic(), consumer.group()),
-                RawGroup.allAt(offset));
+                IdleGroup.allAt(offset));
     }
 
     /** Returns the ids of the messages in a broker's queues. */

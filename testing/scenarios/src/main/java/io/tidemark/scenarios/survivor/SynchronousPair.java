@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.survivor;
 
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -86,7 +87,7 @@ record SynchronousPair(String name, Distribution release, Map<String, Object> se
         } else if (!pair.master()
                 .admin()
                 .ends(trial.side().topic(), Traffic.QUEUES)
-                .equals(RawGroup.allAt(Trial.MESSAGES))) {
+                .equals(IdleGroup.allAt(Trial.MESSAGES))) {
             return "skipping-consumers";
         }
         trial.group().consumeUpTo(pair.failOver(), Long.MAX_VALUE);

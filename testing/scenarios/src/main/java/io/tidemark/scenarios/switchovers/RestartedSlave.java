@@ -4,6 +4,7 @@ import static io.tidemark.scenarios.run.Report.requireEqual;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -75,7 +76,7 @@ public record RestartedSlave(Distribution release, Ending ending) implements Saf
             slave.process()
                     .await(
                             slave + " has copied its master's offsets",
-                            () -> offsets(side, slave).equals(RawGroup.allAt(EARLY)));
+                            () -> offsets(side, slave).equals(IdleGroup.allAt(EARLY)));
         } else {
             slave.awaitOffsetFlush();
         }

@@ -6,6 +6,7 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.failover.cluster.Signals;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
@@ -86,7 +87,7 @@ public final class SlaveFaults {
         slave.process()
                 .await(
                         slave + " has copied its master's offsets",
-                        () -> slave.admin().offsets(side.topic(), side.group()).equals(RawGroup.allAt(LATE)));
+                        () -> slave.admin().offsets(side.topic(), side.group()).equals(IdleGroup.allAt(LATE)));
         pair.awaitReplicated();
         return trial.finish(pair.failOver());
     }

@@ -7,6 +7,7 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Distribution;
@@ -153,7 +154,7 @@ public final class MixedReleases {
         Broker broker = trial.begin(LATE);
         trial.offsetFile(broker).awaitSaved(LATE);
         broker.kill();
-        trial.withPlugin(() -> trial.tidemark().reset(broker, side.topic(), side.group(), RawGroup.allAt(0)));
+        trial.withPlugin(() -> trial.tidemark().reset(broker, side.topic(), side.group(), IdleGroup.allAt(0)));
         broker.start();
         if (!side.hasPlugin()) {
             broker.admin().resetByTime(side.topic(), side.group(), 1);
