@@ -302,9 +302,6 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
             resumeMillis = now() + PAUSE_MILLIS;
             named.forEach(RunningConsumer::drop);
         } else if (now() >= resumeMillis) {
-            if (request.isSecond) {
-                named.forEach(queue -> oracle.toldAgain(queue.position));
-            }
             named.forEach(queue -> restart(
                     request.sender, queue, Objects.requireNonNull(request.offsets.get(queue.position.queueId()))));
             requests.remove();
@@ -469,6 +466,9 @@ final class RunningConsumer implements SimulatedConsumers.Peer {
     private void commit(Queue queue) {
         if (broker != null && queue.memory != null) {
             boolean isOneway = !kind.isLite() || !isRegistered || site.setup.bug() != ResetSetup.Bug.OLD_COMMIT_COUNTS;
+            if (queue.isDropped && hasRequests() && requests.element().isSecond) {
+                oracle.toldAgain(queue.position);
+            }
             broker.commit(client(), queue.position, queue.memory.value, isOneway);
             oracle.committed(broker, this, queue, queue.memory);
         }
