@@ -32,7 +32,9 @@ public enum ResetSign {
     /** A consumer has pulled messages that it was to skip, and has passed the target by itself. */
     PASSED(14, QueueCause.RESET_LOST),
     /** An application that chooses its offsets has pulled from another one, and has not committed yet. */
-    CHOOSING(15, QueueCause.RESET_WAITING);
+    CHOOSING(15, QueueCause.RESET_WAITING),
+    /** An instance of a broadcasting group has pulled from the target. Each of the others has its own offsets. */
+    ONE_INSTANCE(16, null);
 
     final int code;
 

@@ -184,6 +184,9 @@ public final class ResetAdvice {
                 who + " has reached " + target
                         + ", but the broker was away or did not see it jump there, and cannot tell whether"
                         + " it read the messages before.";
+            case ONE_INSTANCE ->
+                who + " continued from " + target + ", but the group broadcasts, so its other instances keep their own offsets."
+                        + " To move those, stop them, and change their local offset files.";
             case IGNORED ->
                 who
                         + " ignored it, and continued from the old offset. Stop the group's consumers, and reset only those queues again.";

@@ -130,7 +130,7 @@ final class EnforcedReset extends Reset {
         if (origin == Origin.LOAD && own == target && waits()) {
             become(ResetSign.UNSEEN, client, own);
         } else if (!isFollowed() || super.status().sign == ResetSign.UNMOVED) {
-            follow(own == NONE ? null : client);
+            followedBy(client, own != NONE);
         }
     }
 

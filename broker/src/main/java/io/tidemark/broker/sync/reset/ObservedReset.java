@@ -45,7 +45,7 @@ final class ObservedReset extends Reset {
             holder = sender.client;
             toldNanos = isForced() ? (Long) now() : offset == asked || sender.chooses() ? null : toldNanos;
         } else if (!isFollowed() && !isForced() && (queue.isGone() || offset == asked || offset != queue.served())) {
-            follow(holder != null && holder.mayBe(sender.client) ? sender.client : null);
+            followedBy(sender.client, holder != null && holder.mayBe(sender.client));
         }
         return NONE;
     }

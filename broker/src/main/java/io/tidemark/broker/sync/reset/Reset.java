@@ -79,6 +79,15 @@ abstract class Reset {
                 || status().sign.cause == QueueCause.RESET_WAITING;
     }
 
+    /** Reports that a client has continued from the target. In a broadcasting group, that says nothing of the other instances. */
+    final void followedBy(Client client, boolean hadQueue) {
+        if (client.style == Client.Style.BROADCASTING) {
+            become(ResetSign.ONE_INSTANCE, client, NONE);
+        } else {
+            follow(hadQueue ? client : null);
+        }
+    }
+
     /** @param holder the follower, if it had the queue before the reset, and may thus be blocked in an old message */
     void follow(@Nullable Client holder) {
         become(ResetSign.CONTINUED, holder, from);

@@ -56,6 +56,19 @@ class SignsTest extends ResetFixture {
         assertThat(sign()).isEqualTo(ResetSign.CONTINUED);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneInstanceOfABroadcastingGroupDoesNotSpeakForTheOthers(boolean observes) {
+        if (observes) {
+            observe();
+        }
+        resetByTool(20);
+        consumers.unassign(ROW, 0);
+        start(connect("a", Client.Style.BROADCASTING, Client.Language.JAVA));
+
+        assertThat(sign()).isEqualTo(ResetSign.ONE_INSTANCE);
+    }
+
     @Test
     void aSeekAfterTheReplayIsNoLongerAboutTheReset() {
         Client job = lite("job");

@@ -29,7 +29,8 @@ public enum ResetObservation {
     IGNORED(12, LOST),
     OWN_OFFSET(13, LOST),
     PASSED(14, LOST),
-    CHOOSING(15, WAITING);
+    CHOOSING(15, WAITING),
+    ONE_INSTANCE(16, UNVERIFIED);
 
     private final int code;
     private final ResetState state;
