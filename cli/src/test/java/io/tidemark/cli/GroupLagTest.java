@@ -1,5 +1,6 @@
 package io.tidemark.cli;
 
+import io.tidemark.core.report.GroupAdvice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
@@ -63,10 +64,26 @@ class GroupLagTest {
                         null));
         node.serves(
                 RequestCode.DESCRIBE_GROUP_LAG,
-                request -> new GroupLagBody(BILLING, positions, Map.of(), "", 0, List.of()).encode());
+                request -> described(BILLING, positions, List.of()));
         node.serves(
                 RequestCode.LIST_GROUP_LAG,
                 request -> new GroupLagListBody(List.of(AUDIT, BILLING), Map.of(), "", 0).encode());
+    }
+
+    private static byte[] described(GroupLagSummary group, List<GroupLagBody.Position> positions, List<GroupLagBody.Position> withoutOffset) {
+        return GroupAdvice.addTo(new GroupLagBody(group, positions, Map.of(), "", 0, withoutOffset, List.of()), "").encode();
+    }
+
+    @Test
+    void theStepsOfALargeGroupAreThoseOfItsWorstPositions() {
+        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> {
+            String order = request.extFields().getOr("sort", "name");
+            String next = order.equals("name") && request.extFields().get("after") == null ? "more" : "";
+            List<GroupLagBody.Step> steps = List.of(new GroupLagBody.Step("A step in the order " + order, List.of()));
+            return new GroupLagBody(BILLING, List.of(), Map.of(), next, 0, List.of(), steps).encode();
+        });
+
+        assertThat(node.run("groups describe billing").err()).contains("in the order worst").doesNotContain("in the order name");
     }
 
     @Test
@@ -132,9 +149,8 @@ class GroupLagTest {
     void describeExplainsDeadLettersAndQueuesWithoutAnOffset() {
         GroupLagBody.Position unread =
                 OlderLag.position("", "orders", 2, -1, false, 0, GroupStatus.OK, 0L, 20L, 20L, 1L, 1L);
-        GroupLagBody body = new GroupLagBody(
-                group("billing", GroupStatus.OK, null, null, 40), List.of(), Map.of(), "", 0, List.of(unread));
-        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());
+        byte[] body = described(group("billing", GroupStatus.OK, null, null, 40), List.of(), List.of(unread));
+        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body);
 
         assertThat(node.run("groups describe billing").err())
                 .contains(
@@ -151,8 +167,8 @@ class GroupLagTest {
                 OlderLag.position("", "orders", 0, 1_000, false, TIME, GroupStatus.OK, 50L, 1_000L, 0L, 0L, 1L);
         GroupLagBody.Position added =
                 OlderLag.position("", "orders", 1, 100, false, TIME, GroupStatus.OK, null, null, null, null, null);
-        GroupLagBody body = new GroupLagBody(BILLING, List.of(known, added), Map.of(), "", 0, List.of());
-        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());
+        byte[] body = described(BILLING, List.of(known, added), List.of());
+        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body);
 
         assertThat(node.run("groups describe billing").err())
                 .contains("The lag of 1 queue is unknown")
@@ -248,9 +264,8 @@ class GroupLagTest {
                 "mixed-filters".equals(cause) ? List.of("A", "B\n") : null,
                 null,
                 null));
-        GroupLagBody body = new GroupLagBody(
-                BILLING, offset < 0 ? List.of() : queue, Map.of(), "", 0, offset < 0 ? queue : List.of());
-        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());
+        byte[] body = described(BILLING, offset < 0 ? List.of() : queue, offset < 0 ? queue : List.of());
+        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body);
     }
 
     @ParameterizedTest

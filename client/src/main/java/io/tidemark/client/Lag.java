@@ -11,7 +11,6 @@ import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.LagOrder;
 import io.tidemark.core.protocol.lag.LagPaging;
-import io.tidemark.core.report.GroupAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,10 +71,7 @@ public final class Lag {
         List<Page> pages = new ArrayList<>();
         String after = "";
         do {
-            LagPaging paging = new LagPaging(null, LagOrder.NAME, after, LagPaging.MAX_MOST);
-            ExtFields fields = new DescribeGroupLagRequestHeader(name, paging, how.consistency()).toFields();
-            Optional<Page> page =
-                    admission.await(calls.page(Request.read(RequestCode.DESCRIBE_GROUP_LAG, fields), Lag::page, how));
+            Optional<Page> page = read(name, LagOrder.NAME, after, how);
             if (page.isEmpty()) {
                 return Optional.empty();
             }
@@ -84,17 +80,25 @@ public final class Lag {
         } while (!after.isEmpty());
         List<GroupLagBody> bodies = pages.stream().map(Page::body).toList();
         GroupLagBody first = bodies.get(0);
+        // A page's steps are about its own positions.
+        GroupLagBody worst = bodies.size() == 1 ? first : read(name, LagOrder.WORST, "", how).map(Page::body).orElse(first);
         return Optional.of(new Results.GroupPositions(
                 summary(first.summary()),
                 bodies.stream()
                         .flatMap(body -> positions(body, body.positions()).stream())
                         .toList(),
                 positions(first, first.queuesWithoutOffset()),
-                GroupAdvice.of(bodies, "").stream()
+                worst.steps().stream()
                         .map(step -> new NextStep(step.text(), step.command()))
                         .toList(),
                 pages.get(0).header().revision(),
                 pages.stream().anyMatch(page -> page.header().stale())));
+    }
+
+    private Optional<Page> read(String group, LagOrder order, String after, ReadOptions how) throws TidemarkException {
+        LagPaging paging = new LagPaging(null, order, after, LagPaging.MAX_MOST);
+        ExtFields fields = new DescribeGroupLagRequestHeader(group, paging, how.consistency()).toFields();
+        return admission.await(calls.page(Request.read(RequestCode.DESCRIBE_GROUP_LAG, fields), Lag::page, how));
     }
 
     private static Optional<Page> page(NodeResponse response) throws TidemarkException {

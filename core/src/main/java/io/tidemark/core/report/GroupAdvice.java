@@ -1,5 +1,6 @@
 package io.tidemark.core.report;
 
+import io.tidemark.core.protocol.lag.GroupLagBody.Step;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagBody.Position;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
@@ -28,13 +29,6 @@ public final class GroupAdvice {
     private final Set<String> observedTopics = new HashSet<>();
     private final List<Step> steps = new ArrayList<>();
 
-    /**
-     * A sentence, and the command that it introduces.
-     *
-     * @param command the unquoted words, beginning with "tidemark" or "mqadmin"; empty if there is none
-     */
-    public record Step(String text, List<String> command) {}
-
     private record Finding(String cause, String topic) {}
 
     private GroupAdvice(GroupLagSummary summary, String defaultBroker) {
@@ -43,16 +37,13 @@ public final class GroupAdvice {
     }
 
     /**
-     * Returns the steps for a group; none if it needs no attention.
+     * Returns a page with the steps for its positions; there are none if they need no attention.
      *
-     * @param pages all of the group's description, or its worst positions
      * @param defaultBroker the default broker's name, or "" if it is not known
      */
-    public static List<Step> of(List<GroupLagBody> pages, String defaultBroker) {
-        List<Position> queues = pages.stream()
-                .flatMap(page -> Stream.concat(page.positions().stream(), page.queuesWithoutOffset().stream()))
-                .toList();
-        GroupAdvice advice = new GroupAdvice(pages.get(0).summary(), defaultBroker);
+    public static GroupLagBody addTo(GroupLagBody page, String defaultBroker) {
+        List<Position> queues = Stream.concat(page.positions().stream(), page.queuesWithoutOffset().stream()).toList();
+        GroupAdvice advice = new GroupAdvice(page.summary(), defaultBroker);
         queues.stream()
                 .filter(queue -> queue.observer() != null)
                 .forEach(queue -> advice.observedTopics.add(queue.topic()));
@@ -61,7 +52,7 @@ public final class GroupAdvice {
         advice.explainResets(queues);
         advice.explainStatus(queues);
         advice.explainLosses();
-        return advice.steps;
+        return page.withSteps(advice.steps);
     }
 
     private void explainSilence(List<Position> queues) {

@@ -3,7 +3,7 @@ package io.tidemark.core.report;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.ResetObservation;
 import io.tidemark.core.protocol.lag.ResetState;
-import io.tidemark.core.report.GroupAdvice.Step;
+import io.tidemark.core.protocol.lag.GroupLagBody.Step;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

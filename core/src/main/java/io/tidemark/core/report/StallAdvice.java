@@ -4,7 +4,7 @@ import static io.tidemark.core.report.GroupAdvice.step;
 
 import io.tidemark.core.protocol.lag.GroupLagBody.Observer;
 import io.tidemark.core.protocol.lag.GroupLagBody.Position;
-import io.tidemark.core.report.GroupAdvice.Step;
+import io.tidemark.core.protocol.lag.GroupLagBody.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -40,7 +40,7 @@ public final class ApiResources {
         RemotingResponses responses = new RemotingResponses(requests);
         ApiResources resources = new ApiResources(store, responses, settings);
         GroupResources groups = new GroupResources(responses);
-        LagResources lag = new LagResources(responses, defaultBroker);
+        LagResources lag = new LagResources(responses);
         HistoryResources history = new HistoryResources(responses, defaultBroker);
         return Map.<String, HttpResource>ofEntries(
                 Map.entry("/api/v1/cluster", new ClusterResource(store, certificatesEndMillis, whyNotReady)),

@@ -8,7 +8,6 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
-import io.tidemark.core.report.GroupAdvice;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class LagResources {
 
     private final RemotingResponses responses;
-    private final String defaultBroker;
 
-    LagResources(RemotingResponses responses, String defaultBroker) {
-        this.defaultBroker = defaultBroker;
+    LagResources(RemotingResponses responses) {
         this.responses = responses;
     }
 
@@ -47,7 +44,7 @@ final class LagResources {
             long unknown,
             List<GroupLagBody.Position> queuesWithoutOffset,
             long losing,
-            List<GroupAdvice.Step> steps) {}
+            List<GroupLagBody.Step> steps) {}
 
     void list(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown(
@@ -114,7 +111,7 @@ final class LagResources {
                             body.unknown(),
                             body.queuesWithoutOffset(),
                             losing(response.extFields()),
-                            GroupAdvice.of(List.of(body), defaultBroker));
+                            body.steps());
                 });
     }
 }

@@ -179,7 +179,7 @@ public final class RequestHandlers {
         return Map.ofEntries(
                 entry(RequestCode.REPORT_QUEUES, new ReportQueuesHandler(brokers, lag)),
                 entry(RequestCode.LIST_GROUP_LAG, new ListGroupLagHandler(brokers, scans, lag)),
-                entry(RequestCode.DESCRIBE_GROUP_LAG, new DescribeGroupLagHandler(scans, lag)));
+                entry(RequestCode.DESCRIBE_GROUP_LAG, new DescribeGroupLagHandler(brokers, scans, lag)));
     }
 
     /** Returns the handlers for the group queries that RocketMQ's tools send to a broker. */

@@ -67,10 +67,8 @@ final class PageResponses {
                 statuses(positions)));
         return body.putPOJO(
                 "steps",
-                GroupAdvice.of(
-                        List.of(GroupLagBody.decode(
-                                JsonBody.encode(body.deepCopy().put("next", "")))),
-                        "broker-a"));
+                GroupAdvice.addTo(GroupLagBody.decode(
+                                JsonBody.encode(body.deepCopy().put("next", ""))), "broker-a").steps());
     }
 
     /** Returns the response of a history path. Each event is listed under the group of its first change. */

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param unknown the number of positions whose status is unknown, counted like {@code statuses}
  * @param queuesWithoutOffset queues that have messages but no offset of the group, each with the offset -1.
  *     Only the first page has them
+ * @param steps what an operator can do about this page's positions
  */
 public record GroupLagBody(
         GroupLagSummary summary,
@@ -31,14 +32,27 @@ public record GroupLagBody(
         Map<GroupStatus, Long> statuses,
         String next,
         long unknown,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Position> queuesWithoutOffset) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Position> queuesWithoutOffset,
+ @JsonSetter(nulls = Nulls.AS_EMPTY) List<Step> steps) {
     public GroupLagBody {
         Objects.requireNonNull(summary, "summary");
         positions = List.copyOf(positions);
         statuses = Collections.unmodifiableMap(new TreeMap<>(statuses));
         Objects.requireNonNull(next, "next");
         queuesWithoutOffset = List.copyOf(queuesWithoutOffset);
+        steps = List.copyOf(steps);
     }
+
+    public GroupLagBody withSteps(List<Step> advised) {
+        return new GroupLagBody(summary, positions, statuses, next, unknown, queuesWithoutOffset, advised);
+    }
+
+    /**
+     * A sentence, and the command that it introduces.
+     *
+     * @param command the unquoted words, beginning with "tidemark" or "mqadmin"; empty if there is none
+     */
+    public record Step(String text, List<String> command) {}
 
     /**
      * One position. What comes from its broker is null unless that has recently reported the queue.

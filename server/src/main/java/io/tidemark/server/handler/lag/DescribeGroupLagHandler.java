@@ -1,5 +1,7 @@
 package io.tidemark.server.handler.lag;
 
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.core.report.GroupAdvice;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ErrorKind;
@@ -33,10 +35,12 @@ public final class DescribeGroupLagHandler implements RequestHandler {
     /** A message of this age can be ahead of a stalled queue's in the work of their consumer. */
     private static final long OLD_MILLIS = 20_000;
 
+    private final BrokerNames brokers;
     private final TableScans scans;
     private final Lag lag;
 
-    public DescribeGroupLagHandler(TableScans scans, Lag lag) {
+    public DescribeGroupLagHandler(BrokerNames brokers, TableScans scans, Lag lag) {
+ this.brokers = brokers;
         this.scans = scans;
         this.lag = lag;
     }
@@ -140,8 +144,8 @@ public final class DescribeGroupLagHandler implements RequestHandler {
                     withoutOffset.stream()
                             .sorted(Comparator.comparing(item -> item.row().key()))
                             .map(this::toPosition)
-                            .toList());
-            page.respond(responder, responder.revision(), body.encode());
+                            .toList(), List.of());
+            page.respond(responder, responder.revision(), GroupAdvice.addTo(body, brokers.told("")).encode());
         }
     }
 }

@@ -24,7 +24,6 @@ import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
 import io.tidemark.core.protocol.lag.ResetObservation;
-import io.tidemark.core.report.GroupAdvice;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
@@ -388,7 +387,7 @@ class LagRequestsTest {
 
         GroupLagBody body = describe("consumerGroup=current");
         assertThat(body.summary().causes()).isNull();
-        assertThat(GroupAdvice.of(List.of(body), "")).isEmpty();
+        assertThat(body.steps()).isEmpty();
         assertThat(list("losing=only").groups()).isEmpty();
     }
 

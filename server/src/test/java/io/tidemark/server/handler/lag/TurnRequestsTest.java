@@ -14,7 +14,6 @@ import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import io.tidemark.core.protocol.lag.QueueTurns;
 import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
-import io.tidemark.core.report.GroupAdvice;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
@@ -81,7 +80,7 @@ class TurnRequestsTest {
     }
 
     private static List<String> commands(GroupLagBody body) {
-        return GroupAdvice.of(List.of(body), "").stream()
+        return body.steps().stream()
                 .map(step -> String.join(" ", step.command()))
                 .toList();
     }
