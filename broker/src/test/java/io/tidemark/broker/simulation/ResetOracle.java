@@ -439,12 +439,15 @@ final class ResetOracle {
         }
         // An application may leave a reset that it, or another consumer, has read from.
         reset.isOver |= consumer.kind.assigns() && isStored && reset.takenOn != null;
-        if (isStored
-                && reset.takenOn != null
-                && consumer.heartbeatMillis >= 20_000
-                && status != null
-                && status.sign == ResetSign.UNSEEN) {
-            exempt(reset, Exemption.LATE_HEARTBEAT);
+        if (isStored && status != null && status.sign == ResetSign.UNSEEN) {
+            // The broker has said that it cannot tell. That is enough only for a consumer that it could not have moved.
+            reset.isOver |= consumer.kind.dissents();
+            if (reset.takenOn != null && consumer.heartbeatMillis >= 20_000) {
+                exempt(reset, Exemption.LATE_HEARTBEAT);
+            }
+        }
+        if (isStored && broker.broker().equals(reset.takenOn) && broker.broker().equals(unloaded)) {
+            exempt(reset, Exemption.RESTART_WITHOUT_TIDEMARK);
         }
         long reached = reset.commits.isEmpty() ? reset.target : reset.commits.get(reset.commits.size() - 1).offset;
         if (reset.takenOn != null
