@@ -159,8 +159,7 @@ final class CommitHook implements Exchange.Handler {
      */
     private @Nullable RemotingCommand failAtOnce(
             Exchange exchange, Sender sender, RemotingCommand stock, long sent, long after) {
-        // While a server-side reset is pending, RocketMQ ignores commits, and says so only in the remark.
-        if (stock.getRemark() != null && after != sent) {
+        if (wasIgnored(stock) && after != sent) {
             return ignored(exchange, sender);
         }
         long corrected = exchange.number("commitOffset");
@@ -171,6 +170,14 @@ final class CommitHook implements Exchange.Handler {
         return exchange.queueId() < 0 || exchange.field("commitOffset").startsWith("-")
                 ? withoutTidemark(exchange, stock, "Tidemark stores no negative offset or queue id; commit 0 or more")
                 : null;
+    }
+
+    /**
+     * While a server-side reset is pending, RocketMQ ignores commits, and says so only in the remark. The remark is empty if the broker
+     * has forwarded a static topic's commit.
+     */
+    private static boolean wasIgnored(RemotingCommand stock) {
+        return stock.getRemark() != null && !stock.getRemark().isEmpty();
     }
 
     /** Returns the response to a commit that was ignored because of a reset. */
@@ -197,7 +204,7 @@ final class CommitHook implements Exchange.Handler {
         if (stock == null || !Exchange.succeeded(stock) || !isAwaited(exchange) || isOfTool(exchange)) {
             return stock;
         }
-        return error(stock.getRemark() != null ? IGNORED : ONLY_IN_BROKER + cause);
+        return error(wasIgnored(stock) ? IGNORED : ONLY_IN_BROKER + cause);
     }
 
     /** A monitor reads a group's progress too, and may share its connection with a consumer. */
