@@ -67,6 +67,9 @@ final class ResetOracle {
         /** When a consumer last continued from the reset; 0 if none has. */
         long takenMillis;
 
+        /** Whether a master has run since. A slave serves no reset that no master has received. */
+        boolean hadMaster;
+
         boolean wasTakenOnSlave;
 
         /** Whether a consumer has got the target from a master that had ended by then. */
@@ -157,6 +160,7 @@ final class ResetOracle {
             unloaded = null;
         }
         latest.forEach((position, reset) -> {
+            reset.hadMaster |= route != null && route.isMaster();
             if (route != null && route.isMaster() && new ConsumerRequests(route).stored(position) == reset.target) {
                 // A load has come before the progress could reach Tidemark.
                 reset.commits.removeIf(commit -> !commit.isDurable && commit.offset != reset.target);
@@ -224,7 +228,7 @@ final class ResetOracle {
         world.trace(() -> position + " starts at " + offset + " on " + broker.host.name);
         Reset reset = latest.get(position);
         boolean isStale = reset != null && !reset.isOver && !reset.descendants.contains(offset);
-        hadOutage |= isStale && broker.isSlave();
+        hadOutage |= broker.isSlave() && (isStale || (reset != null && !reset.hadMaster));
         if (reset != null && isStale && isSettled()) {
             world.fail(new Violation(
                     Violation.Kind.RESET_NOT_FOLLOWED,
@@ -363,7 +367,7 @@ final class ResetOracle {
 
     private Offset moves(SimulatedBroker broker, Position position, long offset) {
         Reset reset = latest.get(position);
-        if (reset == null || !reset.descendants.contains(offset)) {
+        if (reset == null || !reset.descendants.contains(offset) || (broker.isSlave() && !reset.hadMaster)) {
             return new Offset(offset, 0);
         }
         if (broker.isMaster() && !new ConsumerRequests(broker).hasLoaded() && !reset.commits.isEmpty()) {
