@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync;
 
+import java.util.Objects;
 import static io.tidemark.broker.wire.TableConnection.BROKER;
 import static io.tidemark.core.offset.Claim.UNSEEN_CHANGES_MAX;
 
@@ -131,7 +132,8 @@ public final class FakeTidemark {
     /** Removes the claim, after an empty write has cleared the lineage that would outlive it. */
     void forget() {
         edit(editor -> {
-            editor.write(new BrokerWrite(0, 0, 0, 0, BrokerWrite.NO_MARK, 0, BrokerRows.none(BROKER)), 0);
+            var claim = Objects.requireNonNull(editor.view().claim(BROKER));
+            editor.write(new BrokerWrite(claim.token(), claim.sequence() + 1, 0, 0, BrokerWrite.NO_MARK, 0, BrokerRows.none(BROKER)), 0);
             editor.removeClaim(BROKER);
         });
     }

@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.BrokerChanges;
@@ -57,6 +58,15 @@ class ClaimsTest {
 
     private Rejection rejection(BrokerCommand command) {
         return table.read(view -> Objects.requireNonNull(command.rejection(view)));
+    }
+
+    @Test
+    void theTableItselfRefusesToApplyAFencedWrite() {
+        long token = apply(claim("b", 0, 4, 1));
+        apply(write(token, 2, 0));
+        BrokerWrite late = write(token, 1, 0).write();
+
+        assertThatThrownBy(() -> table.apply(9, 1, 0, editor -> editor.write(late, 0))).hasMessageContaining("a fenced write");
     }
 
     @Test

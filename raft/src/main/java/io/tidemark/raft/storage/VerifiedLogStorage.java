@@ -285,11 +285,12 @@ final class VerifiedLogStorage implements LogStorage {
         // A snapshot can overtake queued entries. Skip those before the first index, because the snapshot covers them.
         int covered = (int) Math.min(entries.size(), Math.max(0, firstIndex - first));
         List<byte[]> encoded = new ArrayList<>(entries.size() - covered);
+        long term = 0;
         for (LogEntry entry : entries.subList(covered, entries.size())) {
-            if (entry.getId().getIndex() != first + covered + encoded.size()) {
-                throw new IllegalStateException(
-                        "entries are not in order: index=" + entry.getId().getIndex() + ", first=" + first);
+            if (entry.getId().getIndex() != first + covered + encoded.size() || entry.getId().getTerm() < term) {
+                throw new IllegalStateException("entries are not in order: " + entry.getId() + ", first=" + first + " term=" + term);
             }
+            term = entry.getId().getTerm();
             encoded.add(StoredEntry.encode(entry));
             if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
                 configurations.appended(VerifiedLog.configurationOf(entry));

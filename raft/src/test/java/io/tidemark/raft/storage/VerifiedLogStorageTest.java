@@ -337,6 +337,14 @@ class VerifiedLogStorageTest {
     }
 
     @Test
+    void doesNotAppendEntriesWhoseTermsGoBack() throws Exception {
+        VerifiedLogStorage log = create().open();
+        assertThat(log.appendEntries(List.of(LogFixture.entry(1, 2), LogFixture.entry(2, 1)))).isZero();
+        assertThat(log.getLastLogIndex()).isZero();
+        log.shutdown();
+    }
+
+    @Test
     void rejectsADirectoryWithoutALog() throws Exception {
         LogFixture fixture = create();
         try (var files = Files.list(fixture.directory.log())) {

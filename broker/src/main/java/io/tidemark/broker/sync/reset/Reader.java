@@ -20,7 +20,7 @@ final class Reader {
      * For how long the commits of a client that reads at or beyond the target may be old ones. A lite pull consumer needs two of its 5 s
      * timers, and its application as much again. To store an old commit can skip the replay, and to drop a new one freezes the offset.
      */
-    private static final long DOUBT_NANOS = SECONDS.toNanos(20);
+    static final long DOUBT_NANOS = SECONDS.toNanos(20);
 
     /**
      * When to end a long poll after request 220: within the Java client's pause of 10 s, and after it has dropped its queue. The client
