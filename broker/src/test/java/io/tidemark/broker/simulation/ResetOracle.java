@@ -367,11 +367,15 @@ final class ResetOracle {
 
     private Offset moves(SimulatedBroker broker, Position position, long offset) {
         Reset reset = latest.get(position);
+        if (reset != null
+                && broker.isMaster()
+                && !new ConsumerRequests(broker).hasLoaded()
+                && !reset.commits.isEmpty()
+                && (reset.descendants.contains(offset) || !world.tidemark.isHeld(position))) {
+            exempt(reset, Exemption.RESTART_WITHOUT_TIDEMARK);
+        }
         if (reset == null || !reset.descendants.contains(offset) || (broker.isSlave() && !reset.hadMaster)) {
             return new Offset(offset, 0);
-        }
-        if (broker.isMaster() && !new ConsumerRequests(broker).hasLoaded() && !reset.commits.isEmpty()) {
-            exempt(reset, Exemption.RESTART_WITHOUT_TIDEMARK);
         }
         requireOnce(reset, position, offset);
         reset.takenMillis = world.millis;
