@@ -1,6 +1,5 @@
 package io.tidemark.cli;
 
-import io.tidemark.core.report.GroupAdvice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
@@ -11,6 +10,7 @@ import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
+import io.tidemark.core.report.GroupAdvice;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -62,16 +62,16 @@ class GroupLagTest {
                         null,
                         null,
                         null));
-        node.serves(
-                RequestCode.DESCRIBE_GROUP_LAG,
-                request -> described(BILLING, positions, List.of()));
+        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> described(BILLING, positions, List.of()));
         node.serves(
                 RequestCode.LIST_GROUP_LAG,
                 request -> new GroupLagListBody(List.of(AUDIT, BILLING), Map.of(), "", 0).encode());
     }
 
-    private static byte[] described(GroupLagSummary group, List<GroupLagBody.Position> positions, List<GroupLagBody.Position> withoutOffset) {
-        return GroupAdvice.addTo(new GroupLagBody(group, positions, Map.of(), "", 0, withoutOffset, List.of()), "").encode();
+    private static byte[] described(
+            GroupLagSummary group, List<GroupLagBody.Position> positions, List<GroupLagBody.Position> withoutOffset) {
+        return GroupAdvice.addTo(new GroupLagBody(group, positions, Map.of(), "", 0, withoutOffset, List.of()), "")
+                .encode();
     }
 
     @Test
@@ -83,7 +83,9 @@ class GroupLagTest {
             return new GroupLagBody(BILLING, List.of(), Map.of(), next, 0, List.of(), steps).encode();
         });
 
-        assertThat(node.run("groups describe billing").err()).contains("in the order worst").doesNotContain("in the order name");
+        assertThat(node.run("groups describe billing").err())
+                .contains("in the order worst")
+                .doesNotContain("in the order name");
     }
 
     @Test

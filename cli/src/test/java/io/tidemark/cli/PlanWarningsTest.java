@@ -43,7 +43,8 @@ class PlanWarningsTest {
                 Map.of(),
                 "",
                 0,
-                List.of(), List.of());
+                List.of(),
+                List.of());
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> lag.encode());
     }
 

@@ -81,7 +81,9 @@ public final class Lag {
         List<GroupLagBody> bodies = pages.stream().map(Page::body).toList();
         GroupLagBody first = bodies.get(0);
         // A page's steps are about its own positions.
-        GroupLagBody worst = bodies.size() == 1 ? first : read(name, LagOrder.WORST, "", how).map(Page::body).orElse(first);
+        GroupLagBody worst = bodies.size() == 1
+                ? first
+                : read(name, LagOrder.WORST, "", how).map(Page::body).orElse(first);
         return Optional.of(new Results.GroupPositions(
                 summary(first.summary()),
                 bodies.stream()

@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync;
 
-import java.util.Objects;
 import static io.tidemark.broker.wire.TableConnection.BROKER;
 import static io.tidemark.core.offset.Claim.UNSEEN_CHANGES_MAX;
 
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
@@ -133,7 +133,10 @@ public final class FakeTidemark {
     void forget() {
         edit(editor -> {
             var claim = Objects.requireNonNull(editor.view().claim(BROKER));
-            editor.write(new BrokerWrite(claim.token(), claim.sequence() + 1, 0, 0, BrokerWrite.NO_MARK, 0, BrokerRows.none(BROKER)), 0);
+            editor.write(
+                    new BrokerWrite(
+                            claim.token(), claim.sequence() + 1, 0, 0, BrokerWrite.NO_MARK, 0, BrokerRows.none(BROKER)),
+                    0);
             editor.removeClaim(BROKER);
         });
     }

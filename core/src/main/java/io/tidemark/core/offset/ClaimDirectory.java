@@ -273,8 +273,9 @@ final class ClaimDirectory implements ClaimView {
         Slot slot = Objects.requireNonNull(slots.get(broker), broker);
         Claim claim = slot.claim;
         if (write.token() != claim.token() || write.sequence() <= claim.sequence()) {
-            throw new IllegalStateException("a fenced write was applied: broker=%s token=%s sequence=%s, the claim has token=%s sequence=%s"
-                    .formatted(broker, write.token(), write.sequence(), claim.token(), claim.sequence()));
+            throw new IllegalStateException(
+                    "a fenced write was applied: broker=%s token=%s sequence=%s, the claim has token=%s sequence=%s"
+                            .formatted(broker, write.token(), write.sequence(), claim.token(), claim.sequence()));
         }
         // No watch can have returned such a revision, so it dates from before a restore.
         boolean seenIsInvalid = write.seen() >= revision;

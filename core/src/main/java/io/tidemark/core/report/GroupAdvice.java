@@ -1,8 +1,8 @@
 package io.tidemark.core.report;
 
-import io.tidemark.core.protocol.lag.GroupLagBody.Step;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagBody.Position;
+import io.tidemark.core.protocol.lag.GroupLagBody.Step;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagCause;
@@ -42,7 +42,8 @@ public final class GroupAdvice {
      * @param defaultBroker the default broker's name, or "" if it is not known
      */
     public static GroupLagBody addTo(GroupLagBody page, String defaultBroker) {
-        List<Position> queues = Stream.concat(page.positions().stream(), page.queuesWithoutOffset().stream()).toList();
+        List<Position> queues = Stream.concat(page.positions().stream(), page.queuesWithoutOffset().stream())
+                .toList();
         GroupAdvice advice = new GroupAdvice(page.summary(), defaultBroker);
         queues.stream()
                 .filter(queue -> queue.observer() != null)

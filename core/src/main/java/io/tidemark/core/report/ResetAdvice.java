@@ -1,9 +1,9 @@
 package io.tidemark.core.report;
 
 import io.tidemark.core.protocol.lag.GroupLagBody;
+import io.tidemark.core.protocol.lag.GroupLagBody.Step;
 import io.tidemark.core.protocol.lag.ResetObservation;
 import io.tidemark.core.protocol.lag.ResetState;
-import io.tidemark.core.protocol.lag.GroupLagBody.Step;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -185,7 +185,8 @@ public final class ResetAdvice {
                         + ", but the broker was away or did not see it jump there, and cannot tell whether"
                         + " it read the messages before.";
             case ONE_INSTANCE ->
-                who + " continued from " + target + ", but the group broadcasts, so its other instances keep their own offsets."
+                who + " continued from " + target
+                        + ", but the group broadcasts, so its other instances keep their own offsets."
                         + " To move those, stop them, and change their local offset files.";
             case IGNORED ->
                 who

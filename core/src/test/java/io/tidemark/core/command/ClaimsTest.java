@@ -1,7 +1,7 @@
 package io.tidemark.core.command;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.core.offset.BrokerChanges;
 import io.tidemark.core.offset.BrokerRows;
@@ -66,7 +66,8 @@ class ClaimsTest {
         apply(write(token, 2, 0));
         BrokerWrite late = write(token, 1, 0).write();
 
-        assertThatThrownBy(() -> table.apply(9, 1, 0, editor -> editor.write(late, 0))).hasMessageContaining("a fenced write");
+        assertThatThrownBy(() -> table.apply(9, 1, 0, editor -> editor.write(late, 0)))
+                .hasMessageContaining("a fenced write");
     }
 
     @Test

@@ -287,8 +287,10 @@ final class VerifiedLogStorage implements LogStorage {
         List<byte[]> encoded = new ArrayList<>(entries.size() - covered);
         long term = 0;
         for (LogEntry entry : entries.subList(covered, entries.size())) {
-            if (entry.getId().getIndex() != first + covered + encoded.size() || entry.getId().getTerm() < term) {
-                throw new IllegalStateException("entries are not in order: " + entry.getId() + ", first=" + first + " term=" + term);
+            if (entry.getId().getIndex() != first + covered + encoded.size()
+                    || entry.getId().getTerm() < term) {
+                throw new IllegalStateException(
+                        "entries are not in order: " + entry.getId() + ", first=" + first + " term=" + term);
             }
             term = entry.getId().getTerm();
             encoded.add(StoredEntry.encode(entry));

@@ -339,7 +339,8 @@ class VerifiedLogStorageTest {
     @Test
     void doesNotAppendEntriesWhoseTermsGoBack() throws Exception {
         VerifiedLogStorage log = create().open();
-        assertThat(log.appendEntries(List.of(LogFixture.entry(1, 2), LogFixture.entry(2, 1)))).isZero();
+        assertThat(log.appendEntries(List.of(LogFixture.entry(1, 2), LogFixture.entry(2, 1))))
+                .isZero();
         assertThat(log.getLastLogIndex()).isZero();
         log.shutdown();
     }

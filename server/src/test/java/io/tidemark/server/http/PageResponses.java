@@ -67,8 +67,11 @@ final class PageResponses {
                 statuses(positions)));
         return body.putPOJO(
                 "steps",
-                GroupAdvice.addTo(GroupLagBody.decode(
-                                JsonBody.encode(body.deepCopy().put("next", ""))), "broker-a").steps());
+                GroupAdvice.addTo(
+                                GroupLagBody.decode(
+                                        JsonBody.encode(body.deepCopy().put("next", ""))),
+                                "broker-a")
+                        .steps());
     }
 
     /** Returns the response of a history path. Each event is listed under the group of its first change. */

@@ -1,11 +1,11 @@
 package io.tidemark.broker.sync.reset;
 
-import io.tidemark.broker.sync.report.Invariant;
 import static java.util.Comparator.comparingLong;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.Sender;
+import io.tidemark.broker.sync.report.Invariant;
 import io.tidemark.broker.wire.ResetSign;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +112,8 @@ final class EnforcedReset extends Reset {
     /** Also forgets the clients that have left. One that reconnects may still handle a request 220 for as long as it has time for that. */
     @Override
     boolean tick() {
-        Invariant.check(waits() || !isHeld() || releaseNanos - now() <= Reader.DOUBT_NANOS, "a followed reset's hold ends");
+        Invariant.check(
+                waits() || !isHeld() || releaseNanos - now() <= Reader.DOUBT_NANOS, "a followed reset's hold ends");
         if (wakeNanos != null && now() - wakeNanos >= 0) {
             wakeNanos = null;
             queue.broker.consumers().endLongPolls(queue.row, queue.id);

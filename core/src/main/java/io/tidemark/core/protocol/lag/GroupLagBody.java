@@ -33,7 +33,7 @@ public record GroupLagBody(
         String next,
         long unknown,
         @JsonSetter(nulls = Nulls.AS_EMPTY) List<Position> queuesWithoutOffset,
- @JsonSetter(nulls = Nulls.AS_EMPTY) List<Step> steps) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Step> steps) {
     public GroupLagBody {
         Objects.requireNonNull(summary, "summary");
         positions = List.copyOf(positions);

@@ -1,7 +1,5 @@
 package io.tidemark.server.handler.lag;
 
-import io.tidemark.server.request.BrokerNames;
-import io.tidemark.core.report.GroupAdvice;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ErrorKind;
@@ -13,10 +11,12 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagPaging;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
+import io.tidemark.core.report.GroupAdvice;
 import io.tidemark.server.lag.GroupTally;
 import io.tidemark.server.lag.Lag;
 import io.tidemark.server.lag.LagView;
 import io.tidemark.server.lag.RowLag;
+import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
@@ -40,7 +40,7 @@ public final class DescribeGroupLagHandler implements RequestHandler {
     private final Lag lag;
 
     public DescribeGroupLagHandler(BrokerNames brokers, TableScans scans, Lag lag) {
- this.brokers = brokers;
+        this.brokers = brokers;
         this.scans = scans;
         this.lag = lag;
     }
@@ -144,8 +144,12 @@ public final class DescribeGroupLagHandler implements RequestHandler {
                     withoutOffset.stream()
                             .sorted(Comparator.comparing(item -> item.row().key()))
                             .map(this::toPosition)
-                            .toList(), List.of());
-            page.respond(responder, responder.revision(), GroupAdvice.addTo(body, brokers.told("")).encode());
+                            .toList(),
+                    List.of());
+            page.respond(
+                    responder,
+                    responder.revision(),
+                    GroupAdvice.addTo(body, brokers.told("")).encode());
         }
     }
 }
