@@ -16,6 +16,11 @@ die() { # MESSAGE [EXIT-CODE]
     exit "${2:-1}"
 }
 
+# Prints UTF-8 text without the byte order mark that editors on Windows add.
+without_mark() { # FILE
+    LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1"
+}
+
 # Whether something listens on a loopback port.
 is_open() { # PORT
     (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null

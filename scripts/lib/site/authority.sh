@@ -6,7 +6,7 @@ readonly certificate_days=365 ca_days=3650
 
 # Prints a list that a person may have edited, without comments, blank lines and outer spaces.
 lines() { # FILE
-    tr '\r' '\n' <"$1" | LC_ALL=C sed $'1s/^\xef\xbb\xbf//; s/#.*//' | awk 'NF { $1 = $1; if (!seen[$0]++) print }'
+    without_mark "$1" | tr '\r' '\n' | LC_ALL=C sed 's/#.*//' | awk 'NF { $1 = $1; if (!seen[$0]++) print }'
 }
 
 check_list() { # FILE PATTERN EXAMPLE

@@ -29,7 +29,7 @@ warn() { # SENTENCE...
 
 # Prints a file without what Windows adds: a byte order mark, and a CR in each line.
 plain() { # FILE
-    LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1" | tr -d '\r'
+    without_mark "$1" | tr -d '\r'
 }
 
 refuse_damaged() { # NAME

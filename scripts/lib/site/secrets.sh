@@ -72,7 +72,7 @@ print_rotations() {
 }
 
 secret_in() { # FILE
-    LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1" | LC_ALL=C tr -d '\r\n'
+    without_mark "$1" | LC_ALL=C tr -d '\r\n'
 }
 
 account() { # NAME PERMISSION
@@ -87,5 +87,5 @@ accounts_file() {
     while read -r name; do account "$name" '*@*=ADMIN'; done < <(lines authority/people)
     account broker "brokers=$(lines authority/brokers | paste -sd, -)"
     account monitor '*@*=GET'
-    LC_ALL=C sed $'1s/^\xef\xbb\xbf//' authority/more-accounts.conf
+    without_mark authority/more-accounts.conf
 }

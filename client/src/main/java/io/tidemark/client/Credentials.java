@@ -34,8 +34,7 @@ public final class Credentials {
 
     /** Reads the secret from a file that contains nothing else. Surrounding white space is ignored. */
     public static Credentials read(String accessKey, Path secretKeyFile) throws IOException {
-        return new Credentials(
-                accessKey, String.join("\n", TextFile.lines(secretKeyFile)).strip());
+        return new Credentials(accessKey, TextFile.read(secretKeyFile).strip());
     }
 
     RemotingCommand sign(RemotingCommand request) {

@@ -52,7 +52,8 @@ public final class Account {
         }
         String secret = SettingValues.trim(secretKeyFile.read());
         if (secret.isEmpty() || secret.chars().anyMatch(c -> c == '\n' || c == '\r' || c == 0)) {
-            throw secretKeyFile.problem("expected one line with the secret key of " + name + " and nothing else", null);
+            throw secretKeyFile.problem(
+                    "expected one line with the secret key of " + name + " and nothing else, saved as UTF-8", null);
         }
         return secret;
     }

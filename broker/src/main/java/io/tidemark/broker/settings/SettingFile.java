@@ -1,7 +1,5 @@
 package io.tidemark.broker.settings;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -51,14 +49,9 @@ final class SettingFile {
         throw problem("the file is larger than " + (BYTES_MAX >> 20) + " MiB; correct the path", null);
     }
 
-    /** Decodes UTF-16 that has a byte order mark, otherwise UTF-8 if valid, otherwise ISO 8859-1. */
+    /** Decodes UTF-8, without byte order marks. */
     static String decode(byte[] bytes) {
-        String latin = new String(bytes, ISO_8859_1);
-        if (latin.startsWith("\377\376") || latin.startsWith("\376\377")) {
-            return new String(bytes, UTF_16);
-        }
-        String utf8 = new String(bytes, UTF_8);
-        return utf8.indexOf('\uFFFD') < 0 ? utf8.replace("\uFEFF", "") : latin.replace("\357\273\277", "");
+        return new String(bytes, UTF_8).replace("\uFEFF", "");
     }
 
     IOException problem(String problem, @Nullable Throwable cause) {

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -221,14 +220,13 @@ class PluginSettingsTest {
     }
 
     @Test
-    void readsASecretFileInCommonEncodings() throws IOException {
-        Path file = directory.resolve("secret");
-        for (Charset charset : List.of(UTF_8, UTF_16LE)) {
-            Files.writeString(file, "\uFEFFs\u00e9cret\r\n", charset);
+    void readsASecretFileAsUtf8() throws IOException {
+        Path file = Files.writeString(directory.resolve("secret"), "\uFEFFs\u00e9cret\r\n");
+        String[] settings = {SERVERS, "tidemarkAccount=a", "tidemarkSecretKeyFile=" + file};
+        assertThat(secretKey(load(settings))).isEqualTo("s\u00e9cret");
 
-            assertThat(secretKey(load(SERVERS, "tidemarkAccount=a", "tidemarkSecretKeyFile=" + file)))
-                    .isEqualTo("s\u00e9cret");
-        }
+        Files.writeString(file, "\uFEFFsecret", UTF_16LE);
+        assertThat(load(settings).problem()).contains(file.toString(), "saved as UTF-8");
     }
 
     @ParameterizedTest
@@ -239,13 +237,15 @@ class PluginSettingsTest {
         assertThat(load(SERVERS, "tidemarkAccount=a", "tidemarkSecretKeyFile=" + file)
                         .problem())
                 .isEqualTo("tidemarkSecretKeyFile=" + file
-                        + ": expected one line with the secret key of a and nothing else");
+                        + ": expected one line with the secret key of a and nothing else, saved as UTF-8");
     }
 
     @Test
-    void readsBrokerConfWithAByteOrderMarkOrInLatin1() throws IOException {
+    void readsBrokerConfWithAByteOrderMarkOrACommentInLatin1() throws IOException {
         String text = SERVERS + "\r\ntidemarkAccount : a\r\ntidemarkSecretKey = s\u00e9\\\r\n  cret\r\n";
-        for (byte[] bytes : List.of(("\uFEFF" + text).getBytes(UTF_8), text.getBytes(ISO_8859_1))) {
+        for (byte[] bytes : List.of(
+                ("\uFEFF" + text).getBytes(UTF_8),
+                ("# \u00d6l\n" + text.replace("\u00e9", "\\u00e9")).getBytes(ISO_8859_1))) {
             Properties conf = PluginSettings.read(Files.write(directory.resolve("broker.conf"), bytes));
 
             assertThat(conf.getProperty("tidemarkServers")).isEqualTo("n1:10911");

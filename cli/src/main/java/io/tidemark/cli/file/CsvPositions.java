@@ -1,11 +1,11 @@
 package io.tidemark.cli.file;
 
 import io.tidemark.cli.connect.DefaultBroker;
-import io.tidemark.core.file.TextFile;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.snapshot.ImportedText;
 import io.tidemark.core.snapshot.RefusedEntries;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -67,7 +67,7 @@ final class CsvPositions {
     }
 
     PositionFile read(Path path) throws IOException {
-        try (BufferedReader text = new BufferedReader(TextFile.open(path))) {
+        try (BufferedReader text = new BufferedReader(new ImportedText(path))) {
             List<String> titles = new ArrayList<>();
             Layout layout = findHeader(text, titles);
             CsvHeader header = layout.header();

@@ -7,13 +7,11 @@ import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.core.file.NotTextException;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.core.snapshot.CorruptFile;
 import io.tidemark.core.snapshot.OffsetSnapshotWriter;
 import io.tidemark.core.snapshot.RocketMqOffsetMerger;
 import io.tidemark.core.snapshot.RocketMqOffsetMerger.Precedence;
@@ -106,8 +104,6 @@ public final class ExportedPositions {
             });
         } catch (SnapshotFormatException e) {
             throw notMerged(name, e.problem(), e);
-        } catch (NotTextException e) {
-            throw notMerged(name, CorruptFile.problem(name, e), e);
         } catch (UnusableFileException e) {
             throw notMerged(name, String.valueOf(e.getMessage()), e);
         }

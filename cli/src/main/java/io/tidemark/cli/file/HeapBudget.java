@@ -1,6 +1,6 @@
 package io.tidemark.cli.file;
 
-import io.tidemark.core.file.TextFile;
+import io.tidemark.core.snapshot.ImportedText;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ final class HeapBudget {
         int positionBytes = TABLE_POSITION_BYTES + (planned ? PLANNED_POSITION_BYTES : 0);
         char[] buffer = new char[8_192];
         char previous = ' ';
-        try (Reader in = TextFile.open(file)) {
+        try (Reader in = new ImportedText(file)) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 long bytes = count;
                 for (int i = 0; i < count; i++) {

@@ -1,7 +1,7 @@
 package io.tidemark.cli.file;
 
-import io.tidemark.core.file.TextFile;
 import io.tidemark.core.snapshot.CorruptFile;
+import io.tidemark.core.snapshot.ImportedText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,7 +86,7 @@ record InputFile(Path path, boolean temporary) implements Closeable {
 
     private String head() throws IOException {
         char[] head = new char[HEAD_CHARACTERS];
-        try (Reader in = TextFile.open(path)) {
+        try (Reader in = new ImportedText(path)) {
             return new String(head, 0, Math.max(0, in.read(head)));
         }
     }

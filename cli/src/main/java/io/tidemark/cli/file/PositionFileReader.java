@@ -3,13 +3,11 @@ package io.tidemark.cli.file;
 import io.tidemark.cli.connect.DefaultBroker;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.core.file.NotTextException;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.snapshot.CorruptFile;
 import io.tidemark.core.snapshot.OffsetFile;
 import io.tidemark.core.snapshot.OffsetFileLoader;
 import io.tidemark.core.snapshot.RefusedEntries;
@@ -96,8 +94,6 @@ public final class PositionFileReader {
             String remedy =
                     e.failsChecksum() && !edited ? ". If you edited it, use 'tidemark offsets import --edited'" : "";
             throw unusable(name, e.problem() + remedy, e);
-        } catch (NotTextException e) {
-            throw unusable(name, CorruptFile.problem(name, e), e);
         } catch (UnusableFileException e) {
             throw unusable(name, String.valueOf(e.getMessage()), e);
         }

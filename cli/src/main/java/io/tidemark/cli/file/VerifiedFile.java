@@ -2,9 +2,7 @@ package io.tidemark.cli.file;
 
 import io.tidemark.cli.exit.FileFailure;
 import io.tidemark.cli.output.RowPrinter;
-import io.tidemark.core.file.NotTextException;
 import io.tidemark.core.offset.TableSummary;
-import io.tidemark.core.snapshot.CorruptFile;
 import io.tidemark.core.snapshot.LoadedSnapshot;
 import io.tidemark.core.snapshot.OffsetFile;
 import io.tidemark.core.snapshot.OffsetFileLoader;
@@ -78,8 +76,6 @@ record VerifiedFile(
                     : ofRocketMq(path, ((OffsetFile.RocketMq) file).offsets());
         } catch (SnapshotFormatException e) {
             return unusable(path, e.problem());
-        } catch (NotTextException e) {
-            return unusable(path, CorruptFile.problem(path, e));
         }
     }
 

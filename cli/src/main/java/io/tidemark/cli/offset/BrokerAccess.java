@@ -96,9 +96,7 @@ final class BrokerAccess {
                     "a client certificate needs --broker-tls-cert, --broker-tls-key and --broker-tls-ca");
         }
         if (password == null) {
-            password = passwordFile == null
-                    ? ""
-                    : String.join("\n", TextFile.lines(passwordFile)).strip();
+            password = passwordFile == null ? "" : TextFile.read(passwordFile).strip();
         }
         return Optional.of(TlsOptions.trusting(authorities)
                 .withoutHostNameVerification()

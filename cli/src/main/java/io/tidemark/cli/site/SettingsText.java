@@ -1,29 +1,25 @@
 package io.tidemark.cli.site;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.core.file.NotTextException;
+import io.tidemark.core.file.PropertiesEntry;
 import io.tidemark.core.file.Quotes;
 import io.tidemark.core.file.TextFile;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.regex.Pattern;
 
 /**
- * A node's settings file, whose entries can be changed one by one. All other bytes stay, except that UTF-16 becomes
- * UTF-8. As on a node, a value may have quotes and a comment. Only values in ASCII are read correctly.
+ * A node's settings file, whose entries can be changed one by one. All other bytes stay. A value may have quotes and a
+ * comment. Only values in ASCII and without a blank before a '#' are read correctly.
  */
 final class SettingsText {
 
-    private static final Pattern AFTER_LINE = Pattern.compile("(?<=\n)|(?<=\r)(?!\n)");
-    private static final Pattern COMMENT = Pattern.compile("\\s*[#!]");
     private static final Pattern INLINE_COMMENT = Pattern.compile("\\s#");
     private static final String BYTE_ORDER_MARK = "\357\273\277";
 
@@ -37,16 +33,16 @@ final class SettingsText {
      */
     private record Entry(String text, String key, String value) {
 
-        static Entry parse(String text) throws IOException {
-            Properties one = new Properties();
+        static Entry of(PropertiesEntry written) throws IOException {
+            Map.Entry<String, String> entry;
             try {
-                one.load(new StringReader(text.replace(BYTE_ORDER_MARK, "")));
+                entry = written.parse().orElse(Map.entry("", ""));
             } catch (IllegalArgumentException malformedEscape) {
-                return new Entry(text, "", "");
+                return new Entry(written.text(), "", "");
             }
-            String key = one.stringPropertyNames().stream().findFirst().orElse("");
-            String value = INLINE_COMMENT.split(one.getProperty(key, ""), 2)[0].strip();
-            return new Entry(text, key, Quotes.inside(value).orElse(value));
+            String value = INLINE_COMMENT.split(entry.getValue(), 2)[0].strip();
+            return new Entry(
+                    written.text(), entry.getKey(), Quotes.inside(value).orElse(value));
         }
 
         String lineEnd() {
@@ -58,34 +54,14 @@ final class SettingsText {
 
     static SettingsText read(Path file) throws IOException {
         SettingsText settings = new SettingsText();
-        StringBuilder entry = new StringBuilder();
-        for (String line : AFTER_LINE.split(bytesOf(file), -1)) {
-            boolean isComment = entry.isEmpty()
-                    && COMMENT.matcher(line.replace(BYTE_ORDER_MARK, "")).lookingAt();
-            entry.append(line);
-            if (isComment || !isContinued(line)) {
-                settings.entries.add(Entry.parse(entry.toString()));
-                entry.setLength(0);
-            }
+        String bytes = new String(TextFile.bytes(file), ISO_8859_1);
+        if (bytes.startsWith(BYTE_ORDER_MARK)) {
+            settings.entries.add(new Entry(BYTE_ORDER_MARK, "", ""));
         }
-        settings.entries.add(Entry.parse(entry.toString()));
+        for (PropertiesEntry written : PropertiesEntry.split(bytes.replace(BYTE_ORDER_MARK, ""))) {
+            settings.entries.add(Entry.of(written));
+        }
         return settings;
-    }
-
-    private static String bytesOf(Path file) throws IOException {
-        String bytes = Files.readString(file, ISO_8859_1);
-        try {
-            return bytes.indexOf(0) < 0
-                    ? bytes
-                    : new String((String.join("\n", TextFile.lines(file)) + "\n").getBytes(UTF_8), ISO_8859_1);
-        } catch (NotTextException e) {
-            throw new IOException(file + ": " + e.getMessage(), e);
-        }
-    }
-
-    /** An odd number of backslashes continues a line. */
-    private static boolean isContinued(String line) {
-        return line.replaceAll("[\r\n]", "").replace("\\\\", "").endsWith("\\");
     }
 
     /** Returns the last value of a key. */

@@ -55,7 +55,7 @@ class ForeignFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
     void readsUnicodeWithAndWithoutAByteOrderMark(String encoding) throws Exception {
         for (String mark : List.of("", "\ufeff")) {
             assertThat(read((mark + HEADER + LINES).getBytes(encoding)).positions())
@@ -128,7 +128,7 @@ class ForeignFilesTest {
                 "brokerAddr,topic,group,queueId,offset | no column broker, but 'brokerAddr'",
                 "topic,group,queueId,offset,offset | can both mean offset",
                 "topic,group,queue,partition,offset | can both mean queueId",
-                "PK\3\4workbook | workbook or a ZIP archive"
+                "PK\3\4\24\0workbook | If it is a workbook or an archive, save or extract it as text"
             })
     void rejectsAFileThatItWouldHaveToGuessAt(String text, String cause) {
         assertThatThrownBy(() -> read(text + "\n"))

@@ -121,13 +121,13 @@ final class AccountsFile {
 
     private List<String> lines() throws AccountsException {
         try {
-            return TextFile.lines(file);
+            return TextFile.read(file).lines().toList();
         } catch (NoSuchFileException e) {
             throw unreadable("no such file", e);
         } catch (AccessDeniedException e) {
             throw unreadable("permission denied", e);
         } catch (NotTextException e) {
-            throw unreadable(String.valueOf(e.getMessage()), e);
+            throw unreadable(e.getReason(), e);
         } catch (IOException e) {
             throw unreadable("cannot read the file: " + e.getMessage(), e);
         }

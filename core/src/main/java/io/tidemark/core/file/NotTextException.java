@@ -1,21 +1,14 @@
 package io.tidemark.core.file;
 
-import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 
-/** A file that should hold text is binary, corrupt or too long. The message gives the cause without the file's name. */
-public final class NotTextException extends IOException {
+/** A file that should hold text is binary, corrupt or too long. {@link #getReason} has the cause and the remedy. */
+public final class NotTextException extends FileSystemException {
 
     private static final long serialVersionUID = 1L;
 
-    private final boolean corrupt;
-
-    NotTextException(String problem, boolean corrupt) {
-        super(problem);
-        this.corrupt = corrupt;
-    }
-
-    /** Returns whether the content looks lost, so that only another copy of the file helps. */
-    public boolean isCorrupt() {
-        return corrupt;
+    public NotTextException(Path file, String reason) {
+        super(file.toString(), null, reason);
     }
 }

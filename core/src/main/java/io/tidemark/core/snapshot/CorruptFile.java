@@ -1,6 +1,5 @@
 package io.tidemark.core.snapshot;
 
-import io.tidemark.core.file.NotTextException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -21,11 +20,5 @@ public final class CorruptFile {
                 ? "use the file of the broker's slave, or a backup"
                 : "use the .bak that a broker or node keeps beside its file, or another copy";
         return "corrupt; " + remedy + " (" + reason + ")";
-    }
-
-    /** Returns the message for a file that does not hold text. */
-    public static String problem(Path file, NotTextException failure) {
-        String reason = String.valueOf(failure.getMessage());
-        return failure.isCorrupt() ? problem(file, reason) : reason;
     }
 }

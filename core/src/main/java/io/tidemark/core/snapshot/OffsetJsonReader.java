@@ -10,8 +10,6 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.tidemark.core.file.Excerpt;
-import io.tidemark.core.file.NotTextException;
-import io.tidemark.core.file.TextFile;
 import java.io.CharConversionException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -75,17 +73,13 @@ final class OffsetJsonReader implements Closeable {
     }
 
     /**
-     * Opens a file from outside Tidemark, in any encoding that {@link TextFile} detects.
+     * Opens a file from outside Tidemark, in any encoding that {@link ImportedText} reads.
      *
      * @param advice what to do when the file is rejected
      */
     static OffsetJsonReader lenient(Path file, String advice) throws IOException {
-        try {
-            EndAwareReader text = new EndAwareReader(TextFile.open(file));
-            return new OffsetJsonReader(file, advice, LENIENT.createParser(text), null, text::isExhausted);
-        } catch (NotTextException e) {
-            throw new SnapshotFormatException(file, CorruptFile.problem(file, e), advice, e);
-        }
+        ImportedText text = new ImportedText(file);
+        return new OffsetJsonReader(file, advice, LENIENT.createParser(text), null, text::isExhausted);
     }
 
     /** Reads the whole file as one object, and calls {@code body} to read its members. */
@@ -101,8 +95,6 @@ final class OffsetJsonReader implements Closeable {
             }
         } catch (JsonProcessingException e) {
             throw rejected(syntaxProblem(e), e.getLocation(), e);
-        } catch (NotTextException e) {
-            throw new SnapshotFormatException(file, CorruptFile.problem(file, e), advice, e);
         } catch (CharConversionException e) {
             throw rejected("the file is not valid UTF-8", json.currentLocation(), e);
         }

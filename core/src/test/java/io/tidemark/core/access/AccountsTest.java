@@ -122,11 +122,10 @@ class AccountsTest {
         assertThat(account.limit(AccountLimit.COMMITS)).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void readsAFileWithAByteOrderMark(String encoding) throws Exception {
-        byte[] bytes = ("\ufeff# consumers\r\na.secretKey=" + SECRET + "\r\n").getBytes(encoding);
-        Accounts accounts = Accounts.read(Files.write(directory.resolve("accounts.conf"), bytes));
+    @Test
+    void readsAFileWithAByteOrderMark() throws Exception {
+        String text = "\ufeff# consumers\r\na.secretKey=" + SECRET + "\r\n";
+        Accounts accounts = Accounts.read(Files.writeString(directory.resolve("accounts.conf"), text));
 
         assertThat(accounts.hasSigned("a", signed(SECRET))).isTrue();
         assertThat(accounts.warnings()).isEmpty();

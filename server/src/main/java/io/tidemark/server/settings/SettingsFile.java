@@ -1,23 +1,22 @@
 package io.tidemark.server.settings;
 
 import io.tidemark.core.file.NotTextException;
+import io.tidemark.core.file.PropertiesEntry;
 import io.tidemark.core.file.Quotes;
 import io.tidemark.core.file.TextFile;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * A properties file, decoded by {@link TextFile}, with the line number of each entry, which {@link Properties} does not
- * provide.
+ * A properties file in UTF-8, with the line number of each entry.
  *
  * @param entries in file order; a key may occur twice
  * @param problems lines that cannot be parsed
@@ -40,47 +39,41 @@ record SettingsFile(List<Entry> entries, List<Problem> problems, List<String> wa
      * @throws SettingsException the file cannot be read; it is named
      */
     static SettingsFile read(Path file) throws SettingsException {
-        List<String> lines;
         try {
-            lines = TextFile.lines(file);
+            return parse(file.toString(), TextFile.read(file));
         } catch (NoSuchFileException e) {
             throw unusable(file + ": there is no such file, expected the node's settings", e);
         } catch (NotTextException e) {
-            throw unusable(file + ": " + e.getMessage() + ", expected a properties file in UTF-8", e);
+            throw unusable(file + ": " + e.getReason(), e);
         } catch (IOException e) {
             throw unusable(file + ": cannot be read, expected the node's settings: " + e.getMessage(), e);
         }
-        return parse(file.toString(), lines);
     }
 
-    private static SettingsFile parse(String file, List<String> lines) throws SettingsException {
+    private static SettingsFile parse(String file, String text) throws IOException, SettingsException {
         List<Entry> entries = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         InlineComments comments = new InlineComments();
-        int next = 0;
-        while (next < lines.size()) {
-            int line = next + 1;
+        int line = 1;
+        for (PropertiesEntry written : PropertiesEntry.split(text)) {
             String place = file + ':' + line;
-            StringBuilder logicalLine = new StringBuilder(lines.get(next++));
-            while (next < lines.size() && isContinued(logicalLine)) {
-                logicalLine.append('\n').append(lines.get(next++));
-            }
             try {
-                Properties one = new Properties();
-                one.load(new StringReader(logicalLine.toString()));
-                for (String key : one.stringPropertyNames()) {
-                    String value = comments.remove(key, one.getProperty(key).strip());
+                Map.Entry<String, String> entry = written.parse().orElse(null);
+                if (entry != null) {
+                    String key = entry.getKey();
+                    String value = comments.remove(key, entry.getValue().strip());
                     if ((key + value).indexOf(TextFile.UNDECODABLE) >= 0) {
                         throw new SettingsException(
                                 List.of(place + ": is not UTF-8 text, expected a properties file in UTF-8"));
                     }
-                    entries.add(
-                            new Entry(key, meant(key, value, text -> warnings.add(place + ": " + text)), place, line));
+                    entries.add(new Entry(
+                            key, meant(key, value, warning -> warnings.add(place + ": " + warning)), place, line));
                 }
-            } catch (IOException | IllegalArgumentException e) {
+            } catch (IllegalArgumentException e) {
                 problems.add(new Problem(line, place + ": cannot be read, expected key=value: " + e.getMessage()));
             }
+            line += (int) written.text().lines().count();
         }
         return new SettingsFile(entries, problems, warnings);
     }
@@ -108,20 +101,6 @@ record SettingsFile(List<Entry> entries, List<Problem> problems, List<String> wa
         }
         warnings.accept(key + " is in quotes, which are ignored; remove them");
         return inside.get();
-    }
-
-    /** A line continues if it ends in an odd number of backslashes and is not a comment. */
-    private static boolean isContinued(CharSequence line) {
-        String text = line.toString();
-        String first = text.stripLeading();
-        if (first.startsWith("#") || first.startsWith("!")) {
-            return false;
-        }
-        int end = text.length();
-        while (end > 0 && text.charAt(end - 1) == '\\') {
-            end--;
-        }
-        return (text.length() - end) % 2 == 1;
     }
 
     private static SettingsException unusable(String problem, IOException cause) {

@@ -20,7 +20,7 @@ class SettingsFileTest {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, \ufeff# node", "UTF-16LE, \ufeff# node", "UTF-16BE, # node", "GBK, # 节点"})
+    @CsvSource({"UTF-8, \ufeff# node", "GBK, # 节点"})
     void readsCommonEncodings(String encoding, String comment) throws Exception {
         SettingsFile file = read(comment + "\r\nnodeId=n1\r\n", encoding);
 
@@ -96,6 +96,20 @@ class SettingsFileTest {
         assertThat(keys.waitWhenEmpty.kind().value("FALSE")).isFalse();
         assertThat(keys.sync.kind().value("True")).isTrue();
         assertThat(keys.tlsServerMode.kind().value("Enforcing")).isEqualTo(TlsMode.ENFORCING);
+    }
+
+    @Test
+    void rejectsUtf16WithTheRemedy() {
+        assertThatThrownBy(() -> read("nodeId=n1", "UTF-16"))
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContainingAll("tidemark.conf", "UTF-16", "save it as UTF-8");
+    }
+
+    @Test
+    void numbersContinuedLinesByTheirFirst() throws Exception {
+        assertThat(read("a=b,\\\r\n  #c\r# d \\\n\ne=f\\\\\ng=h\\", "UTF-8").entries())
+                .extracting(Entry::key, Entry::value, Entry::line)
+                .containsExactly(tuple("a", "b,#c", 1), tuple("e", "f\\", 5), tuple("g", "h", 6));
     }
 
     @Test

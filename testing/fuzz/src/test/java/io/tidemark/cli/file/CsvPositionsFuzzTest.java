@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.tidemark.cli.connect.DefaultBroker;
-import io.tidemark.core.file.NotTextException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.snapshot.SnapshotFormatException;
 import io.tidemark.fuzz.InputFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,7 +79,7 @@ class CsvPositionsFuzzTest {
     private static @Nullable PositionFile read(Path file) throws IOException {
         try {
             return new CsvPositions(new DefaultBroker("broker-a"), "", false, HeapBudget.ofJvm()).read(file);
-        } catch (UnusableFileException | NotTextException e) {
+        } catch (UnusableFileException | SnapshotFormatException e) {
             return null;
         }
     }
