@@ -92,12 +92,16 @@ final class BinaryHeader {
 
     static long encodedLength(RemotingCommand command) {
         String remark = command.remark();
-        long length = FIXED_BYTES + (remark == null ? 0 : Utf8.length(remark));
+        long length = FIXED_BYTES + (remark == null ? 0 : utf8Bytes(remark));
         ExtFields fields = command.extFields();
         for (int i = 0; i < fields.size(); i++) {
-            length += 6 + Utf8.length(fields.name(i)) + Utf8.length(fields.value(i));
+            length += 6 + utf8Bytes(fields.name(i)) + utf8Bytes(fields.value(i));
         }
         return length;
+    }
+
+    private static long utf8Bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     static void encode(RemotingCommand command, ByteBuffer target) {

@@ -1,5 +1,6 @@
 package io.tidemark.core.protocol;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -266,7 +267,7 @@ public final class BrokerRowsBody {
         private long encodedBytes() {
             long bytes = 1L + BodyWriter.varintBytes(rows);
             for (int row = 0; row < rows; row++) {
-                long keyBytes = Utf8.length(keys[row]);
+                long keyBytes = keys[row].getBytes(StandardCharsets.UTF_8).length;
                 bytes += BodyWriter.varintBytes(keyBytes)
                         + keyBytes
                         + 1

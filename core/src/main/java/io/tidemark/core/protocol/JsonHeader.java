@@ -1,5 +1,6 @@
 package io.tidemark.core.protocol;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
@@ -33,14 +34,6 @@ final class JsonHeader {
 
     private static final JsonFactory JSON = factory();
 
-    private static final byte[] CODE = ascii("{\"code\":");
-    private static final byte[] EXT_FIELDS = ascii(",\"extFields\":{");
-    private static final byte[] FLAG = ascii(",\"flag\":");
-    private static final byte[] LANGUAGE = ascii(",\"language\":\"");
-    private static final byte[] OPAQUE = ascii(",\"opaque\":");
-    private static final byte[] REMARK = ascii(",\"remark\":");
-    private static final byte[] VERSION = ascii(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":");
-
     private JsonHeader() {}
 
     /**
@@ -58,10 +51,6 @@ final class JsonHeader {
                         .maxNameLength(NAME_CHARS_MAX)
                         .build())
                 .build();
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     static RemotingCommand decode(byte[] bytes, int from, int length, byte[] body) throws MalformedFrameException {
@@ -169,68 +158,34 @@ final class JsonHeader {
         }
     }
 
-    static long encodedLength(RemotingCommand command) {
-        long length = (long) CODE.length
-                + JsonText.numberLength(command.code())
-                + FLAG.length
-                + JsonText.numberLength(command.flag())
-                + OPAQUE.length
-                + JsonText.numberLength(command.opaque())
-                + VERSION.length
-                + JsonText.numberLength(command.version())
-                + 1;
+    /** A client can bring a lone surrogate into a remark. Jackson's generator would reject it; here it becomes '?'. */
+    static byte[] encode(RemotingCommand command) {
+        StringBuilder json = new StringBuilder(256).append("{\"code\":").append(command.code());
         ExtFields fields = command.extFields();
         if (!fields.isEmpty()) {
-            // Two bytes per field: a colon, plus a comma or the closing brace.
-            length += EXT_FIELDS.length + 2L * fields.size();
+            json.append(",\"extFields\":");
             for (int i = 0; i < fields.size(); i++) {
-                length += JsonText.quotedLength(fields.name(i)) + JsonText.quotedLength(fields.value(i));
+                quote(json.append(i == 0 ? '{' : ','), fields.name(i));
+                quote(json.append(':'), fields.value(i));
             }
+            json.append('}');
         }
+        json.append(",\"flag\":").append(command.flag());
         String language = LanguageNames.nameOf(command.languageCode());
         if (language != null) {
-            length += LANGUAGE.length + language.length() + 1;
+            quote(json.append(",\"language\":"), language);
         }
+        json.append(",\"opaque\":").append(command.opaque());
         String remark = command.remark();
         if (remark != null) {
-            length += REMARK.length + JsonText.quotedLength(remark);
+            quote(json.append(",\"remark\":"), remark);
         }
-        return length;
+        json.append(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":").append(command.version());
+        return json.append('}').toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    static void encode(RemotingCommand command, ByteBuffer target) {
-        target.put(CODE);
-        JsonText.putNumber(target, command.code());
-        ExtFields fields = command.extFields();
-        if (!fields.isEmpty()) {
-            target.put(EXT_FIELDS);
-            for (int i = 0; i < fields.size(); i++) {
-                if (i > 0) {
-                    target.put((byte) ',');
-                }
-                JsonText.putQuoted(target, fields.name(i));
-                target.put((byte) ':');
-                JsonText.putQuoted(target, fields.value(i));
-            }
-            target.put((byte) '}');
-        }
-        target.put(FLAG);
-        JsonText.putNumber(target, command.flag());
-        String language = LanguageNames.nameOf(command.languageCode());
-        if (language != null) {
-            target.put(LANGUAGE);
-            target.put(ascii(language));
-            target.put((byte) '"');
-        }
-        target.put(OPAQUE);
-        JsonText.putNumber(target, command.opaque());
-        String remark = command.remark();
-        if (remark != null) {
-            target.put(REMARK);
-            JsonText.putQuoted(target, remark);
-        }
-        target.put(VERSION);
-        JsonText.putNumber(target, command.version());
-        target.put((byte) '}');
+    private static void quote(StringBuilder json, String text) {
+        JsonStringEncoder.getInstance().quoteAsString(text, json.append('"'));
+        json.append('"');
     }
 }

@@ -95,7 +95,7 @@ public final class RemotingFrameCodec {
     public static int encodedLength(RemotingCommand command) {
         long headerLength = switch (command.serializeType()) {
             case ROCKETMQ -> BinaryHeader.encodedLength(command);
-            case JSON -> JsonHeader.encodedLength(command);
+            case JSON -> JsonHeader.encode(command).length;
         };
         long length = 2L * WORD_BYTES + headerLength + command.body().length;
         if (headerLength > HEADER_BYTES_MAX || length > FRAME_BYTES_MAX) {
@@ -131,7 +131,7 @@ public final class RemotingFrameCodec {
         target.position(headerStart);
         switch (command.serializeType()) {
             case ROCKETMQ -> BinaryHeader.encode(command, target);
-            case JSON -> JsonHeader.encode(command, target);
+            case JSON -> target.put(JsonHeader.encode(command));
         }
         int headerLength = target.position() - headerStart;
         int length = WORD_BYTES + headerLength + command.body().length;
