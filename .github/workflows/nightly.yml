@@ -42,7 +42,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/build
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/dev/build
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/dev/scenarios chaos --seed "$GITHUB_RUN_NUMBER"
       - if: failure()
         uses: actions/upload-artifact@v6

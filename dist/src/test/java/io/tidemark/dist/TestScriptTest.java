@@ -30,7 +30,7 @@ class TestScriptTest {
                 List.of("scripts/test", "scripts/dev/lint", "scripts/lib/toolchain.sh", "scripts/lib/java.sh")) {
             Files.copy(Path.of("..", file), root.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
-        for (String file : List.of("scripts/build", "scripts/dev/examples", "bin/shellcheck", "bin/actionlint")) {
+        for (String file : List.of("scripts/dev/build", "scripts/dev/examples", "bin/shellcheck", "bin/actionlint")) {
             standIn(root.resolve(file), "exit 0");
         }
         // The test must install nothing.

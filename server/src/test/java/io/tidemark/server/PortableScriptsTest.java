@@ -36,7 +36,7 @@ class PortableScriptsTest {
             strings = {
                 "quickstart",
                 "package",
-                "build",
+                "dev/build",
                 "dev/lint",
                 "test",
                 "dev/examples",

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * An earlier release of Tidemark, as listed in {@code releases.txt}.
  *
- * @param tree where {@code scripts/build --releases} builds it
+ * @param tree where {@code scripts/dev/build --releases} builds it
  */
 public record Release(String version, String commit, Path tree) {
 
@@ -55,6 +55,6 @@ public record Release(String version, String commit, Path tree) {
 
     /** Returns the message for a test that is skipped because the release is not built. */
     public String requirement() {
-        return "needs release " + version + " in " + tree + "; build it with scripts/build --releases " + version;
+        return "needs release " + version + " in " + tree + "; build it with scripts/dev/build --releases " + version;
     }
 }
