@@ -61,8 +61,7 @@ record StoredEntry(@Nullable LogEntry entry, String problem) {
      */
     private static @Nullable LogEntry decodeAt(long index, byte[] stored, int length) {
         try {
-            LogEntry data = DataEntryDecoder.decode(stored, length);
-            LogEntry entry = data != null ? data : V2Decoder.INSTANCE.decode(Arrays.copyOf(stored, length));
+            LogEntry entry = V2Decoder.INSTANCE.decode(Arrays.copyOf(stored, length));
             if (entry == null || entry.getId().getIndex() != index) {
                 return null;
             }
