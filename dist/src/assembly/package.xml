@@ -33,7 +33,6 @@
                 <include>lib/site/*</include>
                 <include>lib/start-cache.sh</include>
                 <include>lib/*.classlist</include>
-                <include>lib/server.compiler</include>
             </includes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>

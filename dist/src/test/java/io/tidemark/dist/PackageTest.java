@@ -116,7 +116,6 @@ class PackageTest {
                     .contains("\"version\":\"" + version() + "\"");
             assertThat(node.stop()).isZero();
             assertThat(node.output()).doesNotContain("WARNING:", "CompileCommand");
-            assertThat(unpacked.resolve("bin/lib/server.compiler")).isNotEmptyFile();
             requireUnreadableDataIsNotCalledLost(node, home);
         }
         assertThat(tidemark(java, "dump-log", home.toString())).contains("CommitOffsets");
