@@ -8,7 +8,8 @@ import java.nio.ByteOrder;
 
 /**
  * Buffers ASCII text for a stream. Rows and their times are nearly all of a snapshot, and need no escaping, so they
- * bypass Jackson. Not thread-safe.
+ * bypass Jackson. That saves about a fifth of the CPU time of writing a million positions, as in {@code
+ * SnapshotBenchmark}, which a node does every 5 s. Not thread-safe.
  */
 final class AsciiBuffer {
 
