@@ -42,6 +42,8 @@ final class ResetOracle {
         EARLY_STOP,
         /** A lite pull consumer has kept its old offset for 20 s before its heartbeat. The broker says that it cannot tell. */
         LATE_HEARTBEAT,
+        /** Two lite pull consumers have read a queue before its reset. The slower one's old commit looks like progress from the target. */
+        TWO_READERS,
         /** Two masters have followed each other before either had copied the reset's offsets. The second says so in a notice. */
         DIVERGED
     }
@@ -53,6 +55,8 @@ final class ResetOracle {
 
         /** The process at which a tool made the reset, or null. */
         final @Nullable SimulatedBroker tools;
+
+        final @Nullable LastCommit before;
 
         /** The offsets that descend from the reset. */
         final Set<Long> descendants = new HashSet<>();
@@ -79,7 +83,8 @@ final class ResetOracle {
 
         final ResetStatements statements = new ResetStatements();
 
-        Reset(int id, long target, long millis, @Nullable SimulatedBroker tools) {
+        Reset(int id, long target, long millis, @Nullable SimulatedBroker tools, @Nullable LastCommit before) {
+            this.before = before;
             this.id = id;
             this.target = target;
             this.millis = millis;
@@ -107,6 +112,8 @@ final class ResetOracle {
     /** Since when a lite pull consumer has repeated a commit, counted from its last redirection. */
     private record Repeated(Offset commit, long sinceMillis) {}
 
+    private record LastCommit(RunningConsumer.Queue sender, long offset) {}
+
     final Map<Exemption, Integer> exemptions = new EnumMap<>(Exemption.class);
 
     /** The number of positions whose reset a consumer has taken, and of those that were reported as lost. */
@@ -118,6 +125,7 @@ final class ResetOracle {
     private final World world;
     private final FrozenOffsets frozen;
     private final Map<Position, Reset> latest = new HashMap<>();
+    private final Map<Position, LastCommit> lastCommits = new HashMap<>();
     private final Map<RunningConsumer.Queue, Repeated> repeats = new HashMap<>();
 
     /** Since when the same broker has served the consumers with Tidemark up. */
@@ -141,7 +149,7 @@ final class ResetOracle {
     }
 
     void reset(Position position, long target, @Nullable SimulatedBroker tools) {
-        latest.put(position, new Reset(world.newId(), target, world.millis, tools));
+        latest.put(position, new Reset(world.newId(), target, world.millis, tools, lastCommits.get(position)));
         frozen.forgive();
     }
 
@@ -240,7 +248,8 @@ final class ResetOracle {
     /** Returns the offset that a push consumer commits when a broker has told it of a reset. It then queries. */
     Offset told(SimulatedBroker sender, Position position, long offset) {
         Reset reset = latest.get(position);
-        if (reset != null && !sender.equals(site.route())) {
+        // The broker takes its predecessor's request for its own, if both have the same offset.
+        if (reset != null && (!sender.equals(site.route()) || (reset.wasToldLate && offset != reset.target))) {
             reset.wasToldLate = true;
             if (reset.takenOn != null) {
                 exempt(reset, Exemption.OLD_COMMIT_AFTER_RESTART);
@@ -405,6 +414,7 @@ final class ResetOracle {
     /** Must be called when the broker has processed a commit. */
     void committed(ConsumerRequests broker, RunningConsumer consumer, RunningConsumer.Queue queue, Offset commit) {
         Reset reset = latest.get(queue.position);
+        lastCommits.put(queue.position, new LastCommit(queue, commit.value()));
         if (reset == null) {
             return;
         }
@@ -456,6 +466,10 @@ final class ResetOracle {
         }
         if (isStored && broker.broker().equals(reset.takenOn) && broker.broker().equals(unloaded)) {
             exempt(reset, Exemption.RESTART_WITHOUT_TIDEMARK);
+        }
+        LastCommit before = reset.before;
+        if (isStored && consumer.kind.isLite() && before != null && !before.sender.equals(queue) && commit.value() < before.offset) {
+            exempt(reset, Exemption.TWO_READERS);
         }
         long reached = reset.commits.isEmpty() ? reset.target : reset.commits.get(reset.commits.size() - 1).offset;
         if (reset.takenOn != null
