@@ -44,6 +44,10 @@ final class ResetOracle {
         LATE_HEARTBEAT,
         /** Two lite pull consumers have read a queue before its reset. The slower one's old commit looks like progress from the target. */
         TWO_READERS,
+        /** A consumer has started on a slave before that knew of its master's last write. The slave then has no proof for its progress. */
+        UNCONFIRMED_START,
+        /** A job that chooses its offsets has read on a slave exactly up to a skip's target. To the master, that is a jump. */
+        SLAVE_READS_TO_TARGET,
         /** Two masters have followed each other before either had copied the reset's offsets. The second says so in a notice. */
         DIVERGED
     }
@@ -312,6 +316,10 @@ final class ResetOracle {
         boolean isAtTarget = from.value() == reset.target;
         boolean passes = hasPassed(reset, queue, from, broker) && statements.hasFetchedBefore;
         statements.hasPassed |= passes;
+        if (passes && isAtTarget && consumer.prefersSlave && consumer.kind.assigns() && !statements.hasJumped) {
+            exemptions.merge(Exemption.SLAVE_READS_TO_TARGET, 1, Integer::sum);
+            statements.hasJumped = true;
+        }
         statements.hasJumped |= from.reset() == reset.id || (isAtTarget && !passes);
         statements.hasRead |= from.reset() == reset.id || reset.descendants.contains(from.value());
         ResetStatus status = new ConsumerRequests(broker).statuses().get(queue.position.queueId());
@@ -385,6 +393,9 @@ final class ResetOracle {
         }
         if (reset == null || !reset.descendants.contains(offset) || (broker.isSlave() && !reset.hadMaster)) {
             return new Offset(offset, 0);
+        }
+        if (broker.isSlave() && offset != world.tidemark.offset(position) && world.millis - steadyMillis < POLL_MILLIS) {
+            exempt(reset, Exemption.UNCONFIRMED_START);
         }
         requireOnce(reset, position, offset);
         reset.takenMillis = world.millis;
