@@ -1,15 +1,13 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.simulation.KnownReset.Commit;
+import io.tidemark.broker.simulation.KnownReset.LastCommit;
 import io.tidemark.broker.simulation.RunningConsumer.Offset;
 import io.tidemark.broker.sync.reset.ResetStatus;
 import io.tidemark.broker.wire.ResetSign;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,99 +24,13 @@ final class ResetOracle {
     /** The time that a reset needs to reach an attached broker. */
     private static final int ARRIVAL_MILLIS = World.SLICE_MILLIS;
 
-    /** The cases in which a reset may be lost or repeated without a report. A stock broker does the same in each. */
-    enum Exemption {
-        /** Tidemark does not hold a reset that was made at the broker, and the broker has ended or changed its role. */
-        TOOLS_RESET_AND_RESTART,
-        /** A lite pull consumer has fetched the replay, and has committed one old offset for 20 s. The plan warns of that. */
-        BLOCKED_LITE_PULL,
-        /** A consumer has taken the reset on a slave or on an earlier process, and the broker gets an offset from before it. */
-        OLD_COMMIT_AFTER_RESTART,
-        /** A master serves its file's offsets without Tidemark, or has done so and ended. The next cannot tell where they come from. */
-        RESTART_WITHOUT_TIDEMARK,
-        /** A client handles a second request 220 for a queue. As on a stock broker, that can repeat what it has read since the first. */
-        SECOND_REQUEST,
-        /** A consumer has given up its queue within 30 s of a commit that Tidemark does not have. Its successor repeats messages. */
-        EARLY_STOP,
-        /** A lite pull consumer has kept its old offset for 20 s before its heartbeat. The broker says that it cannot tell. */
-        LATE_HEARTBEAT,
-        /** Two lite pull consumers have read a queue before its reset. The slower one's old commit looks like progress from the target. */
-        TWO_READERS,
-        /** A consumer has started on a slave before that knew of its master's last write. The slave then has no proof for its progress. */
-        UNCONFIRMED_START,
-        /** A job that chooses its offsets has read on a slave exactly up to a skip's target. To the master, that is a jump. */
-        SLAVE_READS_TO_TARGET,
-        /** Two masters have followed each other before either had copied the reset's offsets. The second says so in a notice. */
-        DIVERGED
-    }
-
-    private static final class Reset {
-        final int id;
-        final long target;
-        final long millis;
-
-        /** The process at which a tool made the reset, or null. */
-        final @Nullable SimulatedBroker tools;
-
-        final @Nullable LastCommit before;
-
-        /** The offsets that descend from the reset. */
-        final Set<Long> descendants = new HashSet<>();
-
-        /** The commits of those offsets that a broker has stored, oldest first. */
-        final List<Commit> commits = new ArrayList<>();
-
-        /** The process on which a consumer first continued from the target. */
-        @Nullable
-        SimulatedBroker takenOn;
-
-        /** When a consumer last continued from the reset; 0 if none has. */
-        long takenMillis;
-
-        /** Whether a master has run since. A slave serves no reset that no master has received. */
-        boolean hadMaster;
-
-        boolean wasTakenOnSlave;
-
-        /** Whether a consumer has got the target from a master that had ended by then. */
-        boolean wasToldLate;
-
-        boolean isOver;
-
-        final ResetStatements statements = new ResetStatements();
-
-        Reset(int id, long target, long millis, @Nullable SimulatedBroker tools, @Nullable LastCommit before) {
-            this.before = before;
-            this.id = id;
-            this.target = target;
-            this.millis = millis;
-            this.tools = tools;
-            descendants.add(target);
-        }
-    }
-
-    private static final class Commit {
-        final long offset;
-        final long millis;
-        final SimulatedBroker broker;
-        boolean isDurable;
-
-        Commit(long offset, long millis, SimulatedBroker broker) {
-            this.offset = offset;
-            this.millis = millis;
-            this.broker = broker;
-        }
-    }
-
     /** A broker that has a reset has seen a consumer at an offset that descends from this reset, from an earlier one, or from none. */
     record Sighting(int reset, int ancestor, SimulatedBroker broker) {}
 
     /** Since when a lite pull consumer has repeated a commit, counted from its last redirection. */
     private record Repeated(Offset commit, long sinceMillis) {}
 
-    private record LastCommit(RunningConsumer.Queue sender, long offset) {}
-
-    final Map<Exemption, Integer> exemptions = new EnumMap<>(Exemption.class);
+    final Map<ResetExemption, Integer> exemptions = new EnumMap<>(ResetExemption.class);
 
     /** The number of positions whose reset a consumer has taken, and of those that were reported as lost. */
     int followed;
@@ -128,7 +40,7 @@ final class ResetOracle {
     private final ResetSimulation site;
     private final World world;
     private final FrozenOffsets frozen;
-    private final Map<Position, Reset> latest = new HashMap<>();
+    private final Map<Position, KnownReset> latest = new HashMap<>();
     private final Map<Position, LastCommit> lastCommits = new HashMap<>();
     private final Map<RunningConsumer.Queue, Repeated> repeats = new HashMap<>();
 
@@ -153,7 +65,7 @@ final class ResetOracle {
     }
 
     void reset(Position position, long target, @Nullable SimulatedBroker tools) {
-        latest.put(position, new Reset(world.newId(), target, world.millis, tools, lastCommits.get(position)));
+        latest.put(position, new KnownReset(world.newId(), target, world.millis, tools, lastCommits.get(position)));
         frozen.forgive();
     }
 
@@ -166,7 +78,7 @@ final class ResetOracle {
         }
         serving = route;
         if (unloaded != null && !unloaded.equals(route)) {
-            latest.values().forEach(reset -> exempt(reset, Exemption.RESTART_WITHOUT_TIDEMARK));
+            latest.values().forEach(reset -> exempt(reset, ResetExemption.RESTART_WITHOUT_TIDEMARK));
             unloaded = null;
         } else if (unloaded != null && new ConsumerRequests(unloaded).hasLoaded()) {
             unloaded = null;
@@ -178,7 +90,7 @@ final class ResetOracle {
                 reset.commits.removeIf(commit -> !commit.isDurable && commit.offset != reset.target);
             }
             if (reset.tools != null && !(reset.tools.equals(route) && reset.tools.isMaster())) {
-                exempt(reset, Exemption.TOOLS_RESET_AND_RESTART);
+                exempt(reset, ResetExemption.TOOLS_RESET_AND_RESTART);
             }
             for (int i = reset.commits.size() - 1; i >= 0 && !reset.commits.get(i).isDurable; i--) {
                 Commit commit = reset.commits.get(i);
@@ -227,7 +139,7 @@ final class ResetOracle {
                 && latest.values().stream().allMatch(reset -> isSteadySince(reset.millis));
     }
 
-    private void exempt(Reset reset, Exemption exemption) {
+    private void exempt(KnownReset reset, ResetExemption exemption) {
         if (!reset.isOver) {
             world.trace(() -> "exempt: " + exemption);
             exemptions.merge(exemption, 1, Integer::sum);
@@ -238,7 +150,7 @@ final class ResetOracle {
     /** Checks the offset that a consumer gets for its query. */
     Offset starts(SimulatedBroker broker, Position position, long offset) {
         world.trace(() -> position + " starts at " + offset + " on " + broker.host.name);
-        Reset reset = latest.get(position);
+        KnownReset reset = latest.get(position);
         boolean isStale = reset != null && !reset.isOver && !reset.descendants.contains(offset);
         hadOutage |= broker.isSlave() && (isStale || (reset != null && !reset.hadMaster));
         if (reset != null && isStale && isSettled()) {
@@ -251,12 +163,12 @@ final class ResetOracle {
 
     /** Returns the offset that a push consumer commits when a broker has told it of a reset. It then queries. */
     Offset told(SimulatedBroker sender, Position position, long offset) {
-        Reset reset = latest.get(position);
+        KnownReset reset = latest.get(position);
         // The broker takes its predecessor's request for its own, if both have the same offset.
         if (reset != null && (!sender.equals(site.route()) || (reset.wasToldLate && offset != reset.target))) {
             reset.wasToldLate = true;
             if (reset.takenOn != null) {
-                exempt(reset, Exemption.OLD_COMMIT_AFTER_RESTART);
+                exempt(reset, ResetExemption.OLD_COMMIT_AFTER_RESTART);
             }
         }
         return new Offset(offset, reset != null && reset.descendants.contains(offset) ? reset.id : 0);
@@ -264,9 +176,9 @@ final class ResetOracle {
 
     /** Reports that a consumer handles a request 220 that has waited behind another one for the same queue. */
     void toldAgain(Position position) {
-        Reset reset = latest.get(position);
+        KnownReset reset = latest.get(position);
         if (reset != null && !reset.commits.isEmpty()) {
-            exemptions.merge(Exemption.SECOND_REQUEST, 1, Integer::sum);
+            exemptions.merge(ResetExemption.SECOND_REQUEST, 1, Integer::sum);
             reset.commits.clear();
         }
     }
@@ -274,7 +186,7 @@ final class ResetOracle {
     /** Checks the redirected pull of a lite pull consumer. A stock broker overrides a seek only with a reset that it has assigned. */
     Offset redirected(SimulatedBroker broker, RunningConsumer consumer, Position position, long offset) {
         world.trace(() -> consumer + " is sent to " + offset + " of " + position);
-        Reset reset = latest.get(position);
+        KnownReset reset = latest.get(position);
         RunningConsumer.Queue queue = consumer.queues.get(position.queueId());
         // RocketMQ redirects a long poll that waits at the load. That skips nothing, because the job has read to the
         // end.
@@ -296,7 +208,7 @@ final class ResetOracle {
         return moves(broker, position, offset);
     }
 
-    private static boolean wasLoaded(Reset reset, SimulatedBroker broker) {
+    private static boolean wasLoaded(KnownReset reset, SimulatedBroker broker) {
         return reset.millis < broker.startMillis || (reset.takenOn != null && !reset.takenOn.equals(broker));
     }
 
@@ -308,7 +220,7 @@ final class ResetOracle {
      */
     Offset served(
             SimulatedBroker broker, RunningConsumer consumer, RunningConsumer.Queue queue, Offset from, long stored) {
-        Reset reset = latest.get(queue.position);
+        KnownReset reset = latest.get(queue.position);
         if (reset == null) {
             return from;
         }
@@ -317,7 +229,7 @@ final class ResetOracle {
         boolean passes = hasPassed(reset, queue, from, broker) && statements.hasFetchedBefore;
         statements.hasPassed |= passes;
         if (passes && isAtTarget && consumer.prefersSlave && consumer.kind.assigns() && !statements.hasJumped) {
-            exemptions.merge(Exemption.SLAVE_READS_TO_TARGET, 1, Integer::sum);
+            exemptions.merge(ResetExemption.SLAVE_READS_TO_TARGET, 1, Integer::sum);
             statements.hasJumped = true;
         }
         statements.hasJumped |= from.reset() == reset.id || (isAtTarget && !passes);
@@ -348,7 +260,7 @@ final class ResetOracle {
 
     /** Takes a commit, or a pull that the broker will serve after the consumer's heartbeat. */
     void continues(Position position, Offset offset) {
-        Reset reset = latest.get(position);
+        KnownReset reset = latest.get(position);
         if (reset != null && offset.reset() == reset.id) {
             reset.statements.hasRead = true;
             reset.statements.hasJumped = true;
@@ -356,7 +268,8 @@ final class ResetOracle {
     }
 
     /** Whether a consumer has been before the target since the reset, and has reached this offset from there by itself. */
-    private static boolean hasPassed(Reset reset, RunningConsumer.Queue queue, Offset offset, SimulatedBroker broker) {
+    private static boolean hasPassed(
+            KnownReset reset, RunningConsumer.Queue queue, Offset offset, SimulatedBroker broker) {
         return offset.value() >= reset.target && new Sighting(reset.id, offset.reset(), broker).equals(queue.before);
     }
 
@@ -365,12 +278,12 @@ final class ResetOracle {
                 && queue.memory != null
                 && serving != null
                 && new ConsumerRequests(serving).stored(queue.position) != queue.memory.value()) {
-            exemptions.merge(Exemption.EARLY_STOP, 1, Integer::sum);
+            exemptions.merge(ResetExemption.EARLY_STOP, 1, Integer::sum);
         }
     }
 
     void popped(ConsumerRequests broker, Position position, long offset, boolean isLocal) {
-        Reset reset = latest.get(position);
+        KnownReset reset = latest.get(position);
         if (reset != null && starts(broker.broker(), position, offset).reset() == reset.id) {
             reset.statements.hasRead = true;
             reset.statements.hasJumped = true;
@@ -383,19 +296,21 @@ final class ResetOracle {
     }
 
     private Offset moves(SimulatedBroker broker, Position position, long offset) {
-        Reset reset = latest.get(position);
+        KnownReset reset = latest.get(position);
         if (reset != null
                 && broker.isMaster()
                 && !new ConsumerRequests(broker).hasLoaded()
                 && !reset.commits.isEmpty()
                 && (reset.descendants.contains(offset) || !world.tidemark.isHeld(position))) {
-            exempt(reset, Exemption.RESTART_WITHOUT_TIDEMARK);
+            exempt(reset, ResetExemption.RESTART_WITHOUT_TIDEMARK);
         }
         if (reset == null || !reset.descendants.contains(offset) || (broker.isSlave() && !reset.hadMaster)) {
             return new Offset(offset, 0);
         }
-        if (broker.isSlave() && offset != world.tidemark.offset(position) && world.millis - steadyMillis < POLL_MILLIS) {
-            exempt(reset, Exemption.UNCONFIRMED_START);
+        if (broker.isSlave()
+                && offset != world.tidemark.offset(position)
+                && world.millis - steadyMillis < POLL_MILLIS) {
+            exempt(reset, ResetExemption.UNCONFIRMED_START);
         }
         requireOnce(reset, position, offset);
         reset.takenMillis = world.millis;
@@ -408,7 +323,7 @@ final class ResetOracle {
     }
 
     /** A group returns to the target only if its progress has had no time to reach Tidemark, or it has committed the target again. */
-    private void requireOnce(Reset reset, Position position, long offset) {
+    private void requireOnce(KnownReset reset, Position position, long offset) {
         for (int i = reset.commits.size() - 1; i >= 0 && offset == reset.target && !reset.isOver; i--) {
             Commit commit = reset.commits.get(i);
             if (commit.offset == reset.target) {
@@ -424,7 +339,7 @@ final class ResetOracle {
 
     /** Must be called when the broker has processed a commit. */
     void committed(ConsumerRequests broker, RunningConsumer consumer, RunningConsumer.Queue queue, Offset commit) {
-        Reset reset = latest.get(queue.position);
+        KnownReset reset = latest.get(queue.position);
         lastCommits.put(queue.position, new LastCommit(queue, commit.value()));
         if (reset == null) {
             return;
@@ -472,15 +387,19 @@ final class ResetOracle {
             // The broker has said that it cannot tell. That is enough only for a consumer that it could not have moved.
             reset.isOver |= consumer.kind.dissents();
             if (reset.takenOn != null && consumer.heartbeatMillis >= 20_000) {
-                exempt(reset, Exemption.LATE_HEARTBEAT);
+                exempt(reset, ResetExemption.LATE_HEARTBEAT);
             }
         }
         if (isStored && broker.broker().equals(reset.takenOn) && broker.broker().equals(unloaded)) {
-            exempt(reset, Exemption.RESTART_WITHOUT_TIDEMARK);
+            exempt(reset, ResetExemption.RESTART_WITHOUT_TIDEMARK);
         }
         LastCommit before = reset.before;
-        if (isStored && consumer.kind.isLite() && before != null && !before.sender.equals(queue) && commit.value() < before.offset) {
-            exempt(reset, Exemption.TWO_READERS);
+        if (isStored
+                && consumer.kind.isLite()
+                && before != null
+                && !before.sender().equals(queue)
+                && commit.value() < before.offset()) {
+            exempt(reset, ResetExemption.TWO_READERS);
         }
         long reached = reset.commits.isEmpty() ? reset.target : reset.commits.get(reset.commits.size() - 1).offset;
         if (reset.takenOn != null
@@ -500,15 +419,15 @@ final class ResetOracle {
         if (hasTarget
                 && commit.value() > reset.target
                 && world.millis - repeated.sinceMillis >= 20_000 - RunningConsumer.COMMIT_MILLIS) {
-            exempt(reset, Exemption.BLOCKED_LITE_PULL);
+            exempt(reset, ResetExemption.BLOCKED_LITE_PULL);
         } else if (reset.takenOn != null
                 && (!reset.takenOn.equals(broker.broker()) || reset.wasTakenOnSlave)
                 && !waitsAtTarget) {
-            exempt(reset, Exemption.OLD_COMMIT_AFTER_RESTART);
+            exempt(reset, ResetExemption.OLD_COMMIT_AFTER_RESTART);
         }
     }
 
-    private void store(Reset reset, ConsumerRequests broker, long offset) {
+    private void store(KnownReset reset, ConsumerRequests broker, long offset) {
         reset.descendants.add(offset);
         Commit last = reset.commits.isEmpty() ? null : reset.commits.get(reset.commits.size() - 1);
         if (last == null || last.offset != offset || !last.broker.equals(broker.broker())) {
@@ -519,7 +438,7 @@ final class ResetOracle {
     /** Takes a warning in a broker's log. */
     void warned(String message) {
         if (message.startsWith("notice=diverged")) {
-            latest.values().forEach(reset -> exempt(reset, Exemption.DIVERGED));
+            latest.values().forEach(reset -> exempt(reset, ResetExemption.DIVERGED));
         }
         boolean isLoss = message.contains("has ignored the reset");
         if (!isLoss && !message.startsWith("notice=dropped-changes")) {
@@ -540,7 +459,7 @@ final class ResetOracle {
     /** Requires that a consumer, which has had the time, reads from its group's last reset. */
     void requireFollowed(RunningConsumer consumer) {
         for (RunningConsumer.Queue queue : consumer.queues.values()) {
-            Reset reset = latest.get(queue.position);
+            KnownReset reset = latest.get(queue.position);
             if (reset != null
                     && !reset.isOver
                     && queue.next != null

@@ -1,0 +1,27 @@
+package io.tidemark.broker.simulation;
+
+/** The cases in which a reset may be lost, repeated or misjudged without a report. {@link ResetOracle} counts them. */
+enum ResetExemption {
+    /** Tidemark does not hold a reset that was made at the broker, and the broker has ended or changed its role. */
+    TOOLS_RESET_AND_RESTART,
+    /** A lite pull consumer has fetched the replay, and has committed one old offset for 20 s. The plan warns of that. */
+    BLOCKED_LITE_PULL,
+    /** A consumer has taken the reset on a slave or on an earlier process, and the broker gets an offset from before it. */
+    OLD_COMMIT_AFTER_RESTART,
+    /** A master serves its file's offsets without Tidemark, or has done so and ended. The next cannot tell where they come from. */
+    RESTART_WITHOUT_TIDEMARK,
+    /** A client handles a second request 220 for a queue. As on a stock broker, that can repeat what it has read since the first. */
+    SECOND_REQUEST,
+    /** A consumer has given up its queue within 30 s of a commit that Tidemark does not have. Its successor repeats messages. */
+    EARLY_STOP,
+    /** A lite pull consumer has kept its old offset for 20 s before its heartbeat. The broker says that it cannot tell. */
+    LATE_HEARTBEAT,
+    /** Two lite pull consumers have read a queue before its reset. The slower one's old commit looks like progress from the target. */
+    TWO_READERS,
+    /** A consumer has started on a slave before that knew of its master's last write. The slave then has no proof for its progress. */
+    UNCONFIRMED_START,
+    /** A job that chooses its offsets has read on a slave exactly up to a skip's target. To the master, that is a jump. */
+    SLAVE_READS_TO_TARGET,
+    /** Two masters have followed each other before either had copied the reset's offsets. The second says so in a notice. */
+    DIVERGED
+}
