@@ -1,5 +1,7 @@
 package io.tidemark.cli;
 
+import io.tidemark.core.version.BuildVersion;
+import io.tidemark.core.protocol.FieldName;
 import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -179,7 +181,7 @@ class BackupCommandTest {
 
         private void respond(RemotingCommand request, ScriptedNode.Peer peer) throws IOException {
             if (request.code() == RequestCode.NODE_STATUS) {
-                peer.send(RemotingCommand.response(request, 0, null, ExtFields.EMPTY, status()));
+                peer.send(RemotingCommand.response(request, 0, null, ExtFields.of(FieldName.VERSION, BuildVersion.CURRENT), status()));
                 return;
             }
             ReadSnapshotRequestHeader header = ReadSnapshotRequestHeader.from(request.extFields());

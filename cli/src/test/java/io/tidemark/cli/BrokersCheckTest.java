@@ -37,9 +37,8 @@ class BrokersCheckTest {
         AtomicInteger turn = new AtomicInteger();
         node.serves(
                 RequestCode.CHECK_BROKERS,
-                request -> new VerdictListBody(List.of(
-                                new BrokerCheck(turns[Math.min(turn.getAndIncrement(), turns.length - 1)], uncovered)))
-                        .encode());
+                request -> TableNode.checked(List.of(
+                                new BrokerCheck(turns[Math.min(turn.getAndIncrement(), turns.length - 1)], uncovered))));
     }
 
     @Test
@@ -120,15 +119,14 @@ class BrokersCheckTest {
         uncovered = List.of(new Uncovered("late-commits", "Late.", "Commit.", List.of("m:1"), List.of(), 1, -1));
         assertThat(command("check").out().replaceAll("\\s+", " "))
                 .contains("4 with it, plus the messages that pull consumers have not committed.", "Late. 1 group.");
-        uncovered = List.of(new Uncovered("old-node", "Old.", "Upgrade.", List.of(), List.of(), 0, -1));
+        uncovered = List.of(new Uncovered("one-server", "One node.", "List all.", List.of(), List.of(), 0, -1));
         assertThat(command("check").out().replaceAll("\\s+", " "))
                 .contains("4 with it, not counting the things to fix.");
     }
 
     @Test
     void onlyAnExistingProtectedBrokerPasses() {
-        assertThat(command("check").err()).contains("older release");
-        node.serves(RequestCode.CHECK_BROKERS, request -> new VerdictListBody(List.of()).encode());
+        node.serves(RequestCode.CHECK_BROKERS, request -> TableNode.checked(List.of()));
         assertThat(command("check").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         responds(broker(Verdict.PROTECTED, "reporting", 0));
         assertThat(command("check b").exitCode()).isEqualTo(ExitCode.DONE);

@@ -3,7 +3,6 @@ package io.tidemark.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.EventsBody;
@@ -106,14 +105,16 @@ class BrokersCommandTest {
     }
 
     @Test
-    void anOldNodeAndAClusterBelowLevel3NeedAnUpgrade() {
-        CommandRun oldNode = command("list -o wide");
-        node.lists(new BrokerListBody(false, List.of()));
+    void aNodesErrorInTheCheckFailsTheListAndTheForgetting() {
+        node.lists(ATTACHED, DETACHED);
+        node.fail(RequestCode.CHECK_BROKERS, 0, ErrorKind.INTERNAL);
 
-        assertThat(command("list -o wide")).isEqualTo(oldNode);
-        assertThat(oldNode.exitCode()).isZero();
-        assertThat(oldNode.rows()).containsExactly(HEADINGS + " OBSERVING NOTICE");
-        assertThat(oldNode.err()).contains("'tidemark cluster upgrade'").doesNotContain("tidemarkServers");
+        for (String words : List.of("list", "forget broker-b --execute")) {
+            CommandRun result = command(words);
+
+            assertThat(result.exitCode()).as(words).isEqualTo(ExitCode.FAILED);
+            assertThat(result.err()).contains("as the test wants");
+        }
     }
 
     @Test

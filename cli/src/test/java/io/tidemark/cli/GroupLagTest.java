@@ -295,15 +295,6 @@ class GroupLagTest {
     }
 
     @Test
-    void aHeldPositionGetsNoFurtherSkipFromAnOlderNodeEither() {
-        reportsQueue(6, true, GroupStatus.STALLED, null);
-
-        assertThat(node.run("groups describe billing").err())
-                .contains("A reset is waiting")
-                .doesNotContain("--to-offset");
-    }
-
-    @Test
     void aStallWhoseMessageIsNotKnownToBlockGetsNoSkip() {
         reportsQueue(6, false, GroupStatus.STALLED, null);
 

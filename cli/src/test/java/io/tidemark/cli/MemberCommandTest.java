@@ -1,5 +1,6 @@
 package io.tidemark.cli;
 
+import io.tidemark.core.version.BuildVersion;
 import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -293,7 +294,7 @@ class MemberCommandTest {
                     4,
                     List.of(new Member("n1", "127.0.0.1:2", "", true), new Member("n2", "127.0.0.1:3", "", false)),
                     List.of());
-            peer.send(RemotingCommand.response(request, 0, null, ExtFields.EMPTY, status.encode()));
+            peer.send(RemotingCommand.response(request, 0, null, ExtFields.of(FieldName.VERSION, BuildVersion.CURRENT), status.encode()));
         }
     }
 

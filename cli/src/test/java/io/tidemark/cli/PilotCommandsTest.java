@@ -10,7 +10,6 @@ import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.core.protocol.verdict.VerdictListBody;
 import io.tidemark.core.protocol.verdict.Verdicts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -69,7 +68,7 @@ class PilotCommandsTest {
 
     PilotCommandsTest() {
         List<BrokerCheck> checks = List.of(new BrokerCheck(Verdicts.notCovered("-b", true), List.of()), OBSERVER);
-        node.serves(RequestCode.CHECK_BROKERS, request -> new VerdictListBody(checks).encode());
+        node.serves(RequestCode.CHECK_BROKERS, request -> TableNode.checked(checks));
     }
 
     @ParameterizedTest
@@ -130,7 +129,7 @@ class PilotCommandsTest {
         try (TableNode restarted = new TableNode()) {
             BrokerCheck recent =
                     new BrokerCheck(OBSERVER.verdict(), List.of(), true, new Stake(9_000, 0, 0, 0, 0, List.of()));
-            restarted.serves(RequestCode.CHECK_BROKERS, request -> new VerdictListBody(List.of(recent)).encode());
+            restarted.serves(RequestCode.CHECK_BROKERS, request -> TableNode.checked(List.of(recent)));
             CommandRun report = CommandRun.run(
                     Map.of("TIDEMARK_SERVERS", restarted.address() + "," + node.address()), "brokers report");
 
@@ -156,7 +155,7 @@ class PilotCommandsTest {
                 List.of(old, MASTER));
         node.serves(
                 RequestCode.CHECK_BROKERS,
-                request -> new VerdictListBody(List.of(new BrokerCheck(verdict, List.of()))).encode());
+                request -> TableNode.checked(List.of(new BrokerCheck(verdict, List.of()))));
 
         assertThat(node.run("brokers check").rows())
                 .anyMatch(row -> row.matches("former master .*o:1.*"))

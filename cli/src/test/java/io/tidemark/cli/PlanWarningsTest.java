@@ -9,7 +9,6 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
-import io.tidemark.core.protocol.verdict.VerdictListBody;
 import io.tidemark.core.protocol.verdict.Verdicts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,9 +33,8 @@ class PlanWarningsTest {
         node.lists(new BrokerListBody.Broker("broker-a", true, true, node.address(), 0, false, 1, 0, 0, 0));
         node.serves(
                 RequestCode.CHECK_BROKERS,
-                request -> new VerdictListBody(
-                                List.of(new BrokerCheck(Verdicts.notCovered("broker-b", false), List.of())))
-                        .encode());
+                request -> TableNode.checked(
+                                List.of(new BrokerCheck(Verdicts.notCovered("broker-b", false), List.of()))));
         GroupLagBody lag = new GroupLagBody(
                 OlderLag.summary("billing", 1, 1, 1, 0, 0, GroupStatus.OK, 30L, 0L, 0, LagSeries.EMPTY),
                 List.of(OlderLag.position("", "orders", 0, 70, false, 0, GroupStatus.OK, 0L, 100L, 30L, 0L, 0L)),

@@ -186,18 +186,18 @@ class ResetPickupTest {
 
         assertThat(run(RESET))
                 .contains("It is unknown whether", "reports broadcasting")
-                .doesNotContain("0.7.0");
+                .doesNotContain("does not say");
     }
 
     @Test
-    void anOlderPlugInLeavesTheOutcomeUnknown() {
+    void aReportWithoutTheResetLeavesTheOutcomeUnknown() {
         reports(read -> queue("", "held", read == 1));
 
-        assertThat(run(RESET)).contains("It is unknown whether", "0.7.0").doesNotContain(FOLLOWED, WAITING, LOST);
+        assertThat(run(RESET)).contains("It is unknown whether", "does not say").doesNotContain(FOLLOWED, WAITING, LOST);
     }
 
     @Test
-    void anOlderNodeStillShowsThatAResetWaits() {
+    void aHoldAloneShowsThatAResetWaits() {
         reports(read -> queue("", "held", true));
 
         assertThat(run(RESET)).contains(WAITING, "the consumer app\\n1 at host:5");

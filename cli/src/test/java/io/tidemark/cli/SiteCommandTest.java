@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.report.NodeWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,13 +47,8 @@ class SiteCommandTest {
     }
 
     @Test
-    void warningsOfAnOlderNodeShowTheStateOfALog() throws IOException {
-        for (String warning : List.of(NodeWarnings.logDiskFull(16, "/log"), NodeWarnings.logStalled("/log"))) {
-            assertRefused(restart(older("n1", ""), older("n2", ""), older("n3", warning)), "n3 cannot write");
-        }
-        String leader =
-                older("n1", NodeWarnings.stalledFollowers(List.of("n3"), 30)).replace("FOLLOWER", "LEADER");
-        assertRefused(restart(leader, older("n2", ""), older("n3", "")), "n3 cannot write");
+    void aNodeOfAnUnsupportedReleaseGetsTheUpgradeStep() throws IOException {
+        assertRefused(restart(older("n1", ""), older("n2", ""), older("n3", "")), "Upgrade all nodes to 0.8.0 first");
     }
 
     @Test

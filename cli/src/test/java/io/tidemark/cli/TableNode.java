@@ -1,5 +1,10 @@
 package io.tidemark.cli;
 
+import io.tidemark.core.protocol.JsonBody;
+import io.tidemark.core.report.SiteReport;
+import io.tidemark.core.report.BrokerFacts;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.client.ScriptedNode;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -71,12 +76,11 @@ public final class TableNode implements AutoCloseable {
     private String objection = "";
     private Runnable beforeRead = () -> {};
     private Runnable beforeStatus = () -> {};
-    private volatile ExtFields statusFields = ExtFields.EMPTY;
+    private volatile ExtFields statusFields = ExtFields.of(FieldName.VERSION, BuildVersion.CURRENT);
     private volatile List<String> warnings = List.of();
     private int readsBefore;
 
-    /** Null while the node acts as a release that does not know LIST_BROKERS. */
-    private @Nullable BrokerListBody brokers;
+    private BrokerListBody brokers = new BrokerListBody(true, List.of());
 
     private int failingCode;
     private int successesBefore;
@@ -248,11 +252,19 @@ public final class TableNode implements AutoCloseable {
             case RequestCode.DELETE_OFFSETS -> sendChanged(peer, request, delete(request));
             case RequestCode.CLONE_GROUP -> sendChanged(peer, request, cloneGroup(request));
             case RequestCode.LIST_BROKERS, RequestCode.FORGET_BROKER -> respondAboutBrokers(peer, request);
-            case RequestCode.CHECK_CHANGE -> check(peer, request);
+            case RequestCode.CHECK_BROKERS -> send(peer, request, page(), checked(List.of()));
+ case RequestCode.CHECK_CHANGE -> check(peer, request);
             case RequestCode.WRITE_SNAPSHOT ->
                 send(peer, request, AnswerHeader.success(revision).toFields());
             default -> reject(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
         }
+    }
+
+    /** Returns a node's response to {@code CHECK_BROKERS}. */
+    static byte[] checked(List<BrokerCheck> checks) {
+        List<BrokerFacts> facts = checks.stream().map(check -> new BrokerFacts(check, null, null, 0, List.of(), 0)).toList();
+        SiteReport report = SiteReport.of(System.currentTimeMillis(), facts, List.of(), SiteReport.Failovers.UNREAD);
+        return JsonBody.encode(Map.of("brokers", checks, "report", report));
     }
 
     /** Unless the test has set an objection, responds as the previous release does. */
@@ -269,9 +281,7 @@ public final class TableNode implements AutoCloseable {
 
     private void respondAboutBrokers(ScriptedNode.Peer peer, RemotingCommand request) throws IOException {
         BrokerListBody list = brokers;
-        if (list == null) {
-            reject(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
-        } else if (request.code() == RequestCode.LIST_BROKERS) {
+        if (request.code() == RequestCode.LIST_BROKERS) {
             send(peer, request, AnswerHeader.success(revision).toFields(), list.encode());
         } else {
             String name = request.extFields().require(FieldName.BROKER_NAME);
@@ -322,7 +332,6 @@ public final class TableNode implements AutoCloseable {
         send(peer, request, new ChangedResponseHeader(++revision, changed).toFields());
     }
 
-    /** Reports a version from now on. Until then it reports none, like a node of the first release. */
     void runsVersion(String version) {
         statusFields = ExtFields.of(FieldName.VERSION, version);
     }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /**
  * Creates, reads and deletes named copies of positions, see {@link TidemarkClient#bookmarks}. Thread-safe.
  *
- * <p>The methods block, and throw {@link RefusedException} if the cluster is below format level 4. Where a method takes
+ * <p>The methods block. Where a method takes
  * an optional group, an account that lacks permission for all groups must name one. An invalid group name or reason
  * throws {@link IllegalArgumentException}.
  */

@@ -23,7 +23,7 @@ import java.util.function.Function;
  * Reads what offsets were in the past and who changed them, see {@link TidemarkClient#history}. Thread-safe.
  *
  * <p>The methods block and read all pages, each with the client's deadline. They see every change that was acknowledged
- * before the call. They throw {@link RefusedException} if the cluster is below format level 4 or history is turned off.
+ * before the call. They throw {@link RefusedException} if history is turned off.
  */
 public final class History {
 
@@ -46,40 +46,9 @@ public final class History {
     public HistoryResult<HistoryEvent> events(HistoryQuery query) throws TidemarkException {
         return read(
                 after -> request(query, false, after),
-                response -> events(response, query),
+                response -> HistoryPage.events(response, query.deletions ? "" : query.group),
                 HistoryPage::appendEvents,
                 query.limit);
-    }
-
-    private static HistoryPage<HistoryEvent> events(NodeResponse response, HistoryQuery query)
-            throws TidemarkException {
-        if (query.isOfAllGroups()) {
-            requireAllGroupsSupported(response);
-        }
-        if (!query.deletions) {
-            return HistoryPage.events(response, query.group);
-        }
-        // An older node ignores the filter, and its events name no group.
-        HistoryPage<HistoryEvent> page = HistoryPage.events(response, "");
-        if (page.items().stream().anyMatch(event -> event.group().isEmpty())) {
-            throw new RefusedException(response.from()
-                    + " runs an older release of Tidemark that cannot find deleted groups; upgrade all nodes");
-        }
-        return page;
-    }
-
-    /** An older node rejects the request because it lacks a group. */
-    private static void requireAllGroupsSupported(NodeResponse response) throws TidemarkException {
-        try {
-            ExtFields unused = response.fields();
-        } catch (InvalidRequestException e) {
-            if (String.valueOf(e.getMessage()).contains(FieldName.CONSUMER_GROUP)) {
-                throw new RefusedException(
-                        response.from()
-                                + " runs an older release of Tidemark that reads the history of only one group at a time; name a group, or upgrade all nodes");
-            }
-            throw e;
-        }
     }
 
     /** Returns the recorded offsets of a group's positions, newest first. A moving position has at most one a minute. */
@@ -106,7 +75,7 @@ public final class History {
 
     /**
      * As {@link #asOf}, for all groups, including those that have been deleted since. The account needs GET on the topic
-     * for all groups, because the result is never filtered. An older node rejects the read.
+     * for all groups, because the result is never filtered.
      *
      * @param topic the only topic, or empty for all
      */
@@ -142,9 +111,6 @@ public final class History {
                         RequestCode.READ_AS_OF,
                         new AsOfRequestHeader(group, timeMillis, revision, after, topic).toFields()),
                 response -> {
-                    if (group.isEmpty()) {
-                        requireAllGroupsSupported(response);
-                    }
                     return HistoryPage.samples(response, group);
                 },
                 List::addAll,

@@ -69,7 +69,7 @@ public final class HistoryQuery {
     /**
      * Returns a query for the events of all groups that the account may read, limited to 1,000 events. A change of several
      * groups is one event for each {@linkplain HistoryEvent#group group}. An account that may read everything also gets
-     * the events of no group, such as brokers' claims. The query has no samples, and an older node rejects it.
+     * the events of no group, such as brokers' claims. The query has no samples.
      */
     public static HistoryQuery ofAllGroups() {
         return new HistoryQuery("", "", "", 0, Long.MAX_VALUE, LIMIT_DEFAULT, "", false, "");
@@ -77,8 +77,7 @@ public final class HistoryQuery {
 
     /**
      * Returns a query for a broker's own events: its claims, its {@linkplain BrokerNotice notices}, and the removal of its
-     * claim. They have no positions and no samples. The account needs GET on all groups, and the nodes must support
-     * format level 5.
+     * claim. They have no positions and no samples. The account needs GET on all groups.
      *
      * @param broker the broker's name, as in {@link BrokerStatus#name}
      * @throws IllegalArgumentException if the name is empty or invalid
@@ -110,7 +109,7 @@ public final class HistoryQuery {
 
     /**
      * Returns a copy restricted to deleted groups. For each group that has no position now, it selects the event that
-     * removed the last positions, without its changes. The query must not name a topic, and an older node rejects it.
+     * removed the last positions, without its changes. The query must not name a topic.
      */
     public HistoryQuery deletions() {
         return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, limit, search, true, kind);

@@ -113,10 +113,11 @@ final class LeaderSearch {
 
     /**
      * Requests a status for routing. A node that denies permission counts as reachable but leaderless. Requests are
-     * then still sent to it, so that callers get the permission error instead of a connection error.
+     * then still sent to it, so that callers get the permission error instead of a connection error. A node of an
+     * unsupported release counts as unavailable.
      */
     static CompletableFuture<VersionedStatus> askForRoute(RemotingChannel channel, long waitNanos) {
-        return askStatus(channel, waitNanos).exceptionally(failure -> {
+        return channel.ask(Request.status(), NodeResponse::supportedStatus, waitNanos).exceptionally(failure -> {
             if (failure instanceof NoPermissionException) {
                 return DENIED_STATUS;
             }

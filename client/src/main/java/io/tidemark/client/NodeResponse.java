@@ -1,5 +1,6 @@
 package io.tidemark.client;
 
+import io.tidemark.core.version.Releases;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AnswerHeader;
@@ -24,7 +25,6 @@ import io.tidemark.core.protocol.SnapshotPartHeader;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
-import io.tidemark.core.report.OlderNotes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,9 +75,7 @@ final class NodeResponse {
 
     /** Returns whether the history of a node that has found no operation has a gap there. */
     boolean hasHistoryGap() {
-        return command.extFields().get(FieldName.COMPLETE) == null
-                ? OlderNotes.namesGap(String.valueOf(command.remark()))
-                : !command.extFields().flag(FieldName.COMPLETE);
+        return !command.extFields().flag(FieldName.COMPLETE);
     }
 
     /** Returns whether the response has this code. For RocketMQ's brokers, which send no error kind. */
@@ -130,7 +128,7 @@ final class NodeResponse {
         return new OffsetsAnswer(offsets, revision, command.extFields().flag(FieldName.STALE));
     }
 
-    /** Returns the only position of a query with times. An older node ignores the option and returns no time. */
+    /** Returns the only position of a query with times. */
     TimedOffset timedOffset() throws TidemarkException {
         OffsetsAnswer found = offsets(1);
         return new Results.Timed(
@@ -140,20 +138,12 @@ final class NodeResponse {
                 !command.extFields().getOr(FieldName.RESETS, "").equals("0"));
     }
 
-    /** Returns the format levels, or empty if the node runs the first release, which does not know the request. */
-    Optional<FormatLevelsBody> formatLevels() throws TidemarkException {
-        if (command.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
-            return Optional.empty();
-        }
-        requireSuccess();
-        return Optional.of(FormatLevelsBody.decode(command.body()));
+    FormatLevelsBody formatLevels() throws TidemarkException {
+        return FormatLevelsBody.decode(body());
     }
 
-    /** Returns the brokers. A node that does not know the request is in a cluster below format level 3, so has none. */
     BrokerList brokers() throws TidemarkException {
-        if (command.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
-            return new BrokerList(false, List.of());
-        }
+        
         requireSuccess();
         BrokerListBody body = BrokerListBody.decode(command.body());
         return new BrokerList(
@@ -170,7 +160,6 @@ final class NodeResponse {
         return VerdictListBody.decode(command.body()).brokers();
     }
 
-    /** Returns the brokers that are observing. A node that does not know the request has none. */
     List<BrokerStatus> observingBrokers() throws TidemarkException {
         return listedBrokers().stream()
                 .filter(BrokerListBody.Broker::observing)
@@ -178,7 +167,6 @@ final class NodeResponse {
                 .toList();
     }
 
-    /** Returns the brokers' notices. A node that does not know the request has none. */
     List<BrokerNotice> brokerNotices() throws TidemarkException {
         return listedBrokers().stream()
                 .flatMap(broker -> brokerNotice(broker).stream())
@@ -186,11 +174,7 @@ final class NodeResponse {
     }
 
     private List<BrokerListBody.Broker> listedBrokers() throws TidemarkException {
-        if (command.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
-            return List.of();
-        }
-        requireSuccess();
-        return BrokerListBody.decode(command.body()).brokers();
+        return BrokerListBody.decode(body()).brokers();
     }
 
     private static Optional<BrokerNotice> brokerNotice(BrokerListBody.Broker broker) {
@@ -306,6 +290,15 @@ final class NodeResponse {
         return new VersionedStatus(status(), command.extFields().getOr(FieldName.VERSION, ""));
     }
 
+    /** As {@link #versionedStatus}, but rejects a node of an unsupported release. */
+    VersionedStatus supportedStatus() throws TidemarkException {
+        VersionedStatus node = versionedStatus();
+        if (!Releases.isSupported(node.version())) {
+            throw new UnavailableException(Releases.nodeTooOld(from.toString()));
+        }
+        return node;
+    }
+
     StepAnswer step() throws TidemarkException {
         requireSuccess();
         boolean done = MemberResponseHeader.from(command.extFields()).done();
@@ -340,14 +333,7 @@ final class NodeResponse {
             case HELD -> new HeldException(told + " (fetch it with ReadOptions.takingOver, and continue from there)");
             case FENCED -> new FencedException(told);
             case CONDITION_FAILED -> new ConditionFailedException(told);
-            case UNSUPPORTED ->
-                new RefusedException(
-                        request.needsNewNode()
-                                ? from
-                                        + " runs an older release of Tidemark that lacks this feature; upgrade all nodes, then run"
-                                        + " 'tidemark cluster upgrade --execute' if the new release has a higher format level"
-                                : told);
-            case NOT_FOUND, STALE_NOT_FOUND, NO_TOPIC, NOT_ONLINE, REFUSED, INTERNAL -> new RefusedException(told);
+            case UNSUPPORTED, NOT_FOUND, STALE_NOT_FOUND, NO_TOPIC, NOT_ONLINE, REFUSED, INTERNAL -> new RefusedException(told);
         };
     }
 

@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  * ChangeAnswer done = client.operation("replay after a bad deploy").reset(positions);
  * }</pre>
  *
- * <p>The methods behave like those of {@link TidemarkClient}. Below format level 4 all but {@link #restore} work too, but
- * the history records nothing.
+ * <p>The methods behave like those of {@link TidemarkClient}.
  */
 public final class Operation {
 
@@ -122,7 +121,6 @@ public final class Operation {
      *
      * @param undoes the revision that is undone
      * @param removals the positions to remove; 1 to 65,536 together with {@code positions}
-     * @throws RefusedException if the cluster is below format level 4
      */
     public ChangeAnswer restore(long undoes, List<Position> positions, List<PositionKey> removals)
             throws TidemarkException {

@@ -283,7 +283,6 @@ final class Request {
         return read(RequestCode.READ_SNAPSHOT, header.toFields());
     }
 
-    /** An older node takes it for a read of a snapshot that it has released. */
     static Request confirmBackup(long revision) {
         return read(
                 RequestCode.READ_SNAPSHOT,
@@ -340,11 +339,6 @@ final class Request {
     /** Returns whether the request is safe to retry after an unknown outcome. That holds for all reads. */
     boolean mayBeRepeated() {
         return repeatable;
-    }
-
-    /** Returns whether nodes of releases before format level 4 do not know the request. */
-    boolean needsNewNode() {
-        return code >= RequestCode.READ_HISTORY;
     }
 
     /** Returns whether this is a stale read, which any node can serve without a leader. */

@@ -156,7 +156,6 @@ public final class TidemarkClient implements AutoCloseable {
      *
      * @return the commit's revision
      * @throws ConditionFailedException if a position does not meet its condition
-     * @throws RefusedException if the cluster is below format level 4
      * @throws TidemarkException as {@link #commitAll}
      */
     public long commitIf(List<ConditionalOffset> offsets) throws TidemarkException {
@@ -174,7 +173,6 @@ public final class TidemarkClient implements AutoCloseable {
      * @param scope "" or the application's name for a part, such as a queue; each scope has an independent claim
      * @param owner a name for this process. Scope and owner have at most 255 printable ASCII characters
      * @throws FencedException if another owner claimed the scope at the same moment
-     * @throws RefusedException if the cluster is below format level 4
      */
     public ClaimedGroup claim(String group, String scope, String owner) throws TidemarkException {
         return admission.await(claims.claim(group, scope, owner, calls.randomId()));
@@ -447,8 +445,6 @@ public final class TidemarkClient implements AutoCloseable {
      * <pre>{@code
      * client.listBrokers().brokers().forEach(broker -> print(broker.name(), broker.attached()));
      * }</pre>
-     *
-     * @return a list without brokers if the cluster is below format level 3, or the node is too old to know the request
      */
     public BrokerList listBrokers() throws TidemarkException {
         return admission.await(calls.listBrokers());
@@ -463,7 +459,7 @@ public final class TidemarkClient implements AutoCloseable {
      * Lists the brokers whose plug-in runs with {@code tidemarkMode=observe}, sorted by name. An operator's change of
      * their positions fails with {@link RefusedException}. Every account may call this.
      *
-     * @return an empty list if no broker is observing, or the cluster is below format level 5
+     * @return an empty list if no broker is observing
      */
     public List<BrokerStatus> listObservingBrokers() throws TidemarkException {
         return admission.await(calls.listObservingBrokers());
@@ -477,7 +473,7 @@ public final class TidemarkClient implements AutoCloseable {
     /**
      * Lists each broker's latest notice, of any age, sorted by broker. Every account may call this.
      *
-     * @return an empty list if no broker has sent a notice, or the cluster is below format level 5
+     * @return an empty list if no broker has sent a notice
      */
     public List<BrokerNotice> listBrokerNotices() throws TidemarkException {
         return admission.await(calls.listBrokerNotices());
@@ -491,8 +487,6 @@ public final class TidemarkClient implements AutoCloseable {
     /**
      * Returns whether each broker's next failover is protected, sorted by broker. Every account may call this. The verdicts
      * come from reports that are up to 10 s old.
-     *
-     * @throws RefusedException if the node runs 0.3.0 or older
      */
     public List<BrokerVerdict> checkBrokers() throws TidemarkException {
         return admission.await(calls.checkBrokers());
@@ -509,8 +503,7 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
-     * Returns the verdicts with the node's report on them, as the JSON of docs/internals/verdict-protocol.md in UTF-8. A node before 0.6.0
-     * leaves the report out.
+     * Returns the verdicts with the node's report on them, as the JSON of docs/internals/verdict-protocol.md in UTF-8.
      */
     public byte[] reportOnBrokers(boolean withFailovers) throws TidemarkException {
         Request request = Request.read(
@@ -527,7 +520,6 @@ public final class TidemarkClient implements AutoCloseable {
      * Removes a broker's stopped and vanished members from its verdict. A member that returns counts again. Safe to repeat.
      *
      * @param name the name that {@link #checkBrokers} returns
-     * @throws RefusedException if the node runs 0.3.0 or older
      */
     public void retireBrokerMembers(String name) throws TidemarkException {
         Long unused = admission.await(calls.retireBrokerMembers(name, AuthorHeader.NONE));
@@ -549,7 +541,6 @@ public final class TidemarkClient implements AutoCloseable {
      *
      * @param name the name that {@link #listBrokers} returns
      * @return a result whose {@code changed} is 1 if the broker had a claim, and otherwise 0
-     * @throws RefusedException if the cluster is below format level 3
      * @throws OutcomeUnknownException if the change may have been applied or may still be
      */
     public ChangeAnswer forgetBroker(String name) throws TidemarkException {
@@ -654,8 +645,6 @@ public final class TidemarkClient implements AutoCloseable {
 
     /**
      * Tells a node that its {@linkplain #copySnapshot copy} is stored and verified. The alert on old backups counts from this call.
-     *
-     * @throws RefusedException if the node is older than 0.6.0
      */
     public void confirmBackup(ServerAddress node, long revision) throws TidemarkException {
         long unused = admission.await(calls.confirmBackup(node, revision, options.deadline()));

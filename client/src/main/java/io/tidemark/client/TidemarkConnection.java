@@ -211,17 +211,17 @@ public final class TidemarkConnection implements AutoCloseable {
     /**
      * Returns the cluster's format level and the highest level that each member supports.
      *
-     * @return empty if this node's build supports only level 1
+     * @return never empty
      */
     public Optional<FormatLevelsBody> formatLevels() throws TidemarkException {
-        return ask(Request.formatLevels(), NodeResponse::formatLevels);
+        return ask(Request.formatLevels(), response -> Optional.of(response.formatLevels()));
     }
 
     /**
-     * Raises the cluster's format level to the highest that this node supports. Older builds cannot run in the cluster
-     * afterwards. The request is safe to repeat.
+     * Raises the cluster's format level to the highest that this node supports. A node of this release does that itself when
+     * it starts. The request is safe to repeat.
      *
-     * @throws RefusedException if a member is down or does not support the level
+     * @throws RefusedException if the node runs 0.8.0, and a member is down
      * @throws UnavailableException if this node is not the leader
      */
     public StepAnswer upgradeCluster() throws TidemarkException {

@@ -1,5 +1,6 @@
 package io.tidemark.client;
 
+import java.time.Duration;
 import static io.tidemark.client.Orders.at;
 import static io.tidemark.client.Orders.key;
 import static io.tidemark.client.ScriptedCluster.LONG;
@@ -48,6 +49,17 @@ class ClientRoutingTest {
                 return !n1.commitsSeen().isEmpty();
             });
         }
+    }
+
+    @Test
+    void aNodeOfAnUnsupportedReleaseGetsNoRequest() throws Exception {
+        n1.version = "0.7.0";
+        try (TidemarkClient client = TidemarkClient.builder().servers(n1.address()).deadline(Duration.ofSeconds(2)).build()) {
+            assertThatThrownBy(() -> client.commit(at(0, 1)))
+                    .isInstanceOf(UnavailableException.class)
+                    .hasMessageContaining("Upgrade all nodes to 0.8.0 first");
+        }
+        assertThat(n1.commitsSeen()).isEmpty();
     }
 
     @Test

@@ -154,15 +154,6 @@ class ConditionalCommitTest {
         assertThat(commits).allMatch(CompletableFuture::isCompletedExceptionally);
     }
 
-    @Test
-    void olderNodeIsReportedWithTheRemedy() {
-        script.fail(ErrorKind.UNSUPPORTED);
-
-        assertThatThrownBy(() -> client.claim("billing", "", "me"))
-                .isInstanceOf(RefusedException.class)
-                .hasMessageContainingAll("older release", "tidemark cluster upgrade");
-    }
-
     /** Replaces the claim with token 3 by one with token 7. The first attempts have an unknown outcome. */
     private ClaimedGroup claim(int unknownOutcomes) throws TidemarkException {
         script.succeed(new GroupClaimResponseHeader(5, 3, "former", 1, 0).toFields(), new byte[0]);

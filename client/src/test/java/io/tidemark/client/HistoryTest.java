@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -65,27 +64,6 @@ class HistoryTest {
     }
 
     @Test
-    void aReleasedNodeIsNamedAsTooOldForAllGroupsAndDeletions() {
-        for (int i = 0; i < 2; i++) {
-            script.respond((request, peer) -> peer.send(RemotingCommand.response(
-                    request,
-                    ErrorKind.INVALID_FIELD.code(),
-                    "consumerGroup is missing",
-                    AnswerHeader.error(ErrorKind.INVALID_FIELD).toFields())));
-        }
-        page("", true, event(9, "RESET", 0));
-
-        List<ThrowingCallable> reads = List.of(
-                () -> client.history().events(HistoryQuery.ofAllGroups()),
-                () -> client.history().allGroupsAsOfRevision(Optional.empty(), 1),
-                () -> client.history().events(BILLING.deletions()));
-
-        reads.forEach(read -> assertThatThrownBy(read)
-                .isInstanceOf(RefusedException.class)
-                .hasMessageContainingAll("older release", "upgrade all nodes"));
-    }
-
-    @Test
     void anEmptyNameDoesNotSelectAllGroups() {
         assertThatThrownBy(() -> client.history().asOfRevision("", 1)).isInstanceOf(InvalidRequestException.class);
         assertThat(script.node.requests()).isEmpty();
@@ -120,16 +98,14 @@ class HistoryTest {
     }
 
     @Test
-    void aGapIsReadFromItsFieldOrFromTheRemarkOfAnOlderNode() throws Exception {
-        ExtFields older = AnswerHeader.notFound(10, false).toFields();
+    void aGapIsReadFromItsField() throws Exception {
+        ExtFields notFound = AnswerHeader.notFound(10, false).toFields();
         String gap = "history has no change at revision=3, and this node's history is incomplete there; see";
 
-        assertThat(isCompleteWithoutOperation("other words", older.with("complete", "false")))
+        assertThat(isCompleteWithoutOperation("other words", notFound.with("complete", "false")))
                 .isFalse();
-        assertThat(isCompleteWithoutOperation(gap, older.with("complete", "true")))
+        assertThat(isCompleteWithoutOperation(gap, notFound.with("complete", "true")))
                 .isTrue();
-        assertThat(isCompleteWithoutOperation(gap, older)).isFalse();
-        assertThat(isCompleteWithoutOperation("other words", older)).isTrue();
     }
 
     private boolean isCompleteWithoutOperation(String remark, ExtFields fields) throws TidemarkException {

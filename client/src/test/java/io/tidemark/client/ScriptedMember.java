@@ -1,5 +1,7 @@
 package io.tidemark.client;
 
+import io.tidemark.core.version.BuildVersion;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.client.ScriptedNode.Behaviour;
 import io.tidemark.client.ScriptedNode.Peer;
 import io.tidemark.core.protocol.AnswerHeader;
@@ -121,6 +123,9 @@ final class ScriptedMember implements AutoCloseable {
                 .toList();
     }
 
+    /** The release that the node reports. */
+    volatile String version = BuildVersion.CURRENT;
+
     private void on(RemotingCommand request, Peer peer) throws IOException {
         if (request.code() == RequestCode.NODE_STATUS) {
             statusesAsked.incrementAndGet();
@@ -147,7 +152,7 @@ final class ScriptedMember implements AutoCloseable {
                 0,
                 List.of(new Member("n1", "127.0.0.1:1", "", true), new Member("n2", "127.0.0.1:2", "", true)),
                 List.of());
-        peer.send(RemotingCommand.response(request, 0, null, ExtFields.EMPTY, status.encode()));
+        peer.send(RemotingCommand.response(request, 0, null, ExtFields.of(FieldName.VERSION, version), status.encode()));
     }
 
     @Override

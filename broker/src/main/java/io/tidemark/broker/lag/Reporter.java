@@ -2,7 +2,6 @@ package io.tidemark.broker.lag;
 
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.QueueReport;
-import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -23,31 +22,20 @@ public final class Reporter {
     /** How often the pause between two reports checks the topics and groups. A node waits 1.5 s for a report of a new topic. */
     private static final long CATALOG_MILLIS = 500;
 
-    /** The pause once no configured node knows the request. */
-    static final long UNSUPPORTED_MILLIS = 60_000;
-
     private final LagTracker tracker;
     private final Tidemark tidemark;
-    private final int servers;
     private final LongSupplier claimToken;
     private final PluginLog logger;
     private long token;
     private long sequence;
 
-    /** The number of nodes in a row that did not know the request. */
-    private int unsupported;
-
     /** The kind of the last warning, so that each is logged once; "" while reports are complete and succeed. */
     private String warned = "";
 
-    /**
-     * @param servers the number of configured nodes
-     * @param claimToken supplies the token of the broker's claim, or 0 if it holds none
-     */
-    public Reporter(LagTracker tracker, Tidemark tidemark, int servers, LongSupplier claimToken, PluginLog logger) {
+    /** @param claimToken supplies the token of the broker's claim, or 0 if it holds none */
+    public Reporter(LagTracker tracker, Tidemark tidemark,  LongSupplier claimToken, PluginLog logger) {
         this.tracker = tracker;
         this.tidemark = tidemark;
-        this.servers = servers;
         this.claimToken = claimToken;
         this.logger = logger;
     }
@@ -95,9 +83,7 @@ public final class Reporter {
         try {
             send(tracker.pass());
         } catch (IOException e) {
-            if (e instanceof RejectedException && ((RejectedException) e).errorKind.equals("UNSUPPORTED")) {
-                return triedOldNode();
-            }
+            
             warn("failed", "cannot report the queues, so Tidemark shows no lag; retrying: " + e.getMessage());
         } catch (RuntimeException e) {
             if (!warned.equals("internal")) {
@@ -110,7 +96,6 @@ public final class Reporter {
 
     private void send(QueueReport report) throws IOException {
         tidemark.report(token, ++sequence, report);
-        unsupported = 0;
         if (report.isTruncated()) {
             warn(
                     "truncated",
@@ -120,16 +105,6 @@ public final class Reporter {
             warned = "";
             logger.info("reporting the queues again");
         }
-    }
-
-    /** The connection has moved on to the next node, which may be newer. */
-    private long triedOldNode() {
-        if (++unsupported < servers) {
-            return POLL_MILLIS;
-        }
-        unsupported = 0;
-        warn("unsupported", "Tidemark's nodes do not accept queue reports; upgrade them to see lag");
-        return UNSUPPORTED_MILLIS;
     }
 
     private void warn(String kind, String message) {

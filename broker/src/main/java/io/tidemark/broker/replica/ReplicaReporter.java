@@ -197,7 +197,7 @@ public final class ReplicaReporter {
         }
     }
 
-    /** Warns only of what concerns this request alone. The replicator warns of an outage, and an older node is no fault. */
+    /** Warns only of what concerns this request alone. The replicator warns of an outage. */
     private void logOnce(IOException failure) {
         String kind = failure instanceof RejectedException ? ((RejectedException) failure).errorKind : "";
         if (logged.add(kind)) {

@@ -6,6 +6,11 @@ import java.util.regex.Pattern;
 
 /** What a node reports about itself in NODE_STATUS, which every release serves to every account, without a leader. */
 final class NodeIdentity {
+    /** The oldest release whose nodes this jar uses. A test keeps it equal to the nodes' own constant. */
+    static final String OLDEST_SUPPORTED = "0.8.0";
+
+    private static final Pattern RELEASE = Pattern.compile("([0-9]{1,3})\\.([0-9]{1,3})\\.");
+
     private static final int NODE_STATUS = 11003;
 
     /** Occurs once for each member in a status. */
@@ -27,11 +32,14 @@ final class NodeIdentity {
 
     /** The name only lets a node tell its operator which broker it rejects. */
     static Request request(String brokerName) {
-        return new Request(NODE_STATUS).field("bname", brokerName);
+ return new Request(NODE_STATUS).field("bname", brokerName);
     }
 
-    /** @throws RejectedException if the node is starting, and belongs to no cluster yet */
+    /** @throws RejectedException if the node is too old, or is starting and belongs to no cluster yet */
     static NodeIdentity decode(Response response, String server) throws ProtocolException, RejectedException {
+        if (rank(response.optionalText("version")) < rank(OLDEST_SUPPORTED)) {
+            throw new RejectedException("UNSUPPORTED", server + ": " + Diagnosis.TOO_OLD.cause + ". " + Diagnosis.TOO_OLD.remedy);
+        }
         String json = response.body().text(response.body().remaining());
         String clusterId = member(json, "clusterId");
         if (clusterId.isEmpty()) {
@@ -42,6 +50,12 @@ final class NodeIdentity {
                 member(json, "name"),
                 !member(json, "leader").isEmpty(),
                 json.indexOf(MEMBER) != json.lastIndexOf(MEMBER));
+    }
+
+    /** Returns a number that rises with each minor release; 0 without a version. */
+    private static int rank(String version) {
+        Matcher release = RELEASE.matcher(version);
+        return release.lookingAt() ? 1_000 * Integer.parseInt(release.group(1)) + Integer.parseInt(release.group(2)) : 0;
     }
 
     /** Returns the first string with this name. The node's own members precede the nested ones, and need no escapes. */

@@ -70,7 +70,7 @@ public final class NodeProbe {
         if (!found.hasLeader) {
             throw new RejectedException("UNAVAILABLE", server + ": the node has no leader");
         }
-        socket.call(new Request(TidemarkConnection.DESCRIBE_CLAIM).field("bname", brokerName));
+        socket.call(TidemarkConnection.request(TidemarkConnection.DESCRIBE_CLAIM, brokerName));
         return found;
     }
 

@@ -247,7 +247,7 @@ public final class QueueReport {
         return truncated || detailsTruncated;
     }
 
-    /** The details are the name of a topic without queues, which older nodes accept and ignore. */
+    /** The details are the name of a topic without queues. */
     public byte[] encode() {
         ByteWriter name = new ByteWriter().varint(DETAILS_MARK).varint(detailsTruncated ? TRUNCATED : 0);
         boolean hasTurns = turns.count + workers.count + resets.count > 0 || catalog != null;

@@ -12,7 +12,7 @@ public final class RejectedException extends IOException {
     /** For how long a busy node has postponed a write that may wait; 0 for any other rejection. */
     public final long postponedMillis;
 
-    /** The response's field {@code lacks}, or "". Nodes up to 0.7.0 send none. */
+    /** The response's field {@code lacks}, or "". */
     final String lacks;
 
     public RejectedException(String errorKind, String remark) {

@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /** Takes a member's reports. Calls block, and only one thread may make them. */
 public interface ReplicaSink extends Closeable {
-    /** Sends a report. Writes nothing to Tidemark's log. A node of 0.3.0 or earlier rejects it as {@code UNSUPPORTED}. */
+    /** Sends a report. Writes nothing to Tidemark's log. */
     Retirements reportMember(ReplicaReport report) throws IOException;
 
     @Override

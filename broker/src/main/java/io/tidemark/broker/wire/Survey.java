@@ -70,7 +70,7 @@ final class Survey {
         NodeIdentity node = NodeIdentity.decode(socket.call(NodeIdentity.request(brokerName)), socket.name());
         record(socket, node, false);
         if (node.hasLeader) {
-            Response claim = socket.call(new Request(TidemarkConnection.DESCRIBE_CLAIM).field("bname", brokerName));
+            Response claim = socket.call(TidemarkConnection.request(TidemarkConnection.DESCRIBE_CLAIM, brokerName));
             record(socket, node, claim.number("token") != 0 && isOwnAddress.test(claim.text("owner")));
         }
         return node;

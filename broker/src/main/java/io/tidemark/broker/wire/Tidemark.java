@@ -42,8 +42,7 @@ public interface Tidemark extends Closeable {
     RowPage watch(long since, int waitMillis) throws IOException;
 
     /**
-     * Reads all changes with a revision above {@code since}, waiting up to {@code waitMillis} for one. A node of 0.3.0 or
-     * earlier rejects the request as {@code UNSUPPORTED}.
+     * Reads all changes with a revision above {@code since}, waiting up to {@code waitMillis} for one.
      */
     FeedPage follow(long since, int waitMillis) throws IOException;
 

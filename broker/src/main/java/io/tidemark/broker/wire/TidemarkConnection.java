@@ -1,5 +1,6 @@
 package io.tidemark.broker.wire;
 
+import java.util.Objects;
 import io.tidemark.broker.settings.PluginSettings;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -28,6 +29,9 @@ public final class TidemarkConnection implements Tidemark, ReplicaSink {
     private static final int NOTE_BROKER = 11050;
     private static final int FOLLOW_BROKER = 11051;
     private static final int REPORT_MEMBER = 11052;
+
+    /** Lets a node reject a jar that is too old for it. It is "" outside the jar. */
+    private static final String VERSION = Objects.toString(TidemarkConnection.class.getPackage().getImplementationVersion(), "");
 
     private final Cluster cluster;
     private final String brokerName;
@@ -86,7 +90,6 @@ public final class TidemarkConnection implements Tidemark, ReplicaSink {
                 .fieldIf(write instanceof Write.Awaited, "confirm", true);
         if (write instanceof Write.ByAdmin) {
             Write.ByAdmin change = (Write.ByAdmin) write;
-            // These are fields, and not a part of the body, so that older nodes ignore them.
             request.field("kind", Texts.label(change.command.kind))
                     .field("address", change.command.address)
                     .field("reason", change.command.reason)
@@ -180,7 +183,11 @@ public final class TidemarkConnection implements Tidemark, ReplicaSink {
     }
 
     private Request request(int code) {
-        return new Request(code).field("bname", brokerName);
+        return request(code, brokerName);
+    }
+
+    static Request request(int code, String brokerName) {
+        return new Request(code).field("bname", brokerName).fieldIf(!VERSION.isEmpty(), "version", VERSION);
     }
 
     private List<Rejection> send(Request request, List<Row> rows) throws IOException {

@@ -41,7 +41,6 @@ class ReporterTest {
                     () -> nanos,
                     () -> 0),
             tidemark,
-            2,
             () -> token,
             log);
 
@@ -104,20 +103,6 @@ class ReporterTest {
                 .flatMap(report -> QueueReportBody.decode(report.body()).rows().values())
                 .map(row -> row.backlogs().get(0).waitingMillis())
                 .containsExactly(0L, 5_000L, 0L);
-    }
-
-    @Test
-    void nodesThatLackTheRequestAreAskedOnceAMinuteAndLoggedOnce() {
-        node.script = MockNode.error(3, "", " request type 11041 not supported");
-        for (int round = 0; round < 2; round++) {
-            assertThat(reporter.step()).isLessThan(Reporter.INTERVAL_MILLIS);
-            assertThat(reporter.step()).isEqualTo(Reporter.UNSUPPORTED_MILLIS);
-        }
-        assertThat(log.lines).singleElement().asString().contains("upgrade them");
-
-        acceptReports();
-        assertThat(reporter.step()).isEqualTo(Reporter.INTERVAL_MILLIS);
-        assertThat(reports).hasSize(1);
     }
 
     @Test

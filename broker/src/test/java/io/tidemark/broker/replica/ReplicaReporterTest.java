@@ -33,7 +33,7 @@ class ReplicaReporterTest {
     private final ReplicaReporter reporter;
     private final Set<String> groups = new HashSet<>();
     private boolean isRocketMqUnknown;
-    private boolean isNodeOld;
+    private boolean isNodeDown;
     private long retiredMillis = -1;
 
     private final class Surroundings implements Coverage, Replication, ReplicaSink, PluginLog {
@@ -62,8 +62,8 @@ class ReplicaReporterTest {
 
         @Override
         public Retirements reportMember(io.tidemark.broker.wire.ReplicaReport report) throws IOException {
-            if (isNodeOld) {
-                throw new RejectedException("UNSUPPORTED", "code 11052");
+            if (isNodeDown) {
+                throw new RejectedException("UNAVAILABLE", "no leader");
             }
             sent.add(MemberReport.decode(report.toBytes()));
             return new Retirements(retiredMillis, retiredBrokers);
@@ -200,11 +200,11 @@ class ReplicaReporterTest {
     }
 
     @Test
-    void oldNodesCauseNoWarningAndGetReportsOnceUpgraded() {
-        isNodeOld = true;
+    void anOutageCausesNoWarningAndReportsResume() {
+        isNodeDown = true;
         reporter.step(() -> 0);
         reporter.step(() -> 3_000);
-        isNodeOld = false;
+        isNodeDown = false;
         reporter.step(() -> 6_000);
 
         assertThat(log).containsExactly("info");

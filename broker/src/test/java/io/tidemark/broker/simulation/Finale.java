@@ -66,7 +66,7 @@ final class Finale {
         world.stop(world.otherHost);
         world.completeRestartOfEpochs();
         boolean upgrades = world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES
-                || (world.tidemark.nodes == Setup.Nodes.WITHOUT_FEED && !world.setup.copies());
+                ;
         if (upgrades) {
             world.tidemark.upgrade();
         }

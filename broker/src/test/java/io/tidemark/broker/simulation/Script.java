@@ -25,7 +25,7 @@ record Script(Setup setup, List<Event> events) {
         Setup.Replication replication = List.of(Setup.Replication.values()).get(Math.min(random.nextInt(5), 3));
         Setup.Nodes nodes = mixesReleases && random.nextInt(3) == 0
                 ? Setup.Nodes.WITHOUT_LINEAGES
-                : random.nextInt(10) == 0 ? Setup.Nodes.WITHOUT_FEED : Setup.Nodes.CURRENT;
+                :  Setup.Nodes.CURRENT;
         Setup setup = new Setup(
                 replication,
                 replication == Setup.Replication.NONE ? 0 : random.nextInt(4) == 0 ? 2 : 1,

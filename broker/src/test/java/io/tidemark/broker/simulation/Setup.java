@@ -24,9 +24,7 @@ record Setup(
     /** The release of Tidemark's nodes until a script heals its faults. */
     enum Nodes {
         CURRENT,
-        /** 0.3.0. */
-        WITHOUT_FEED,
-        /** 0.2.0. */
+        /** 0.8.0, below format level 5. */
         WITHOUT_LINEAGES
     }
 

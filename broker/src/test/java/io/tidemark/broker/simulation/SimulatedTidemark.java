@@ -207,11 +207,6 @@ final class SimulatedTidemark {
         }
 
         @Override
-        protected boolean hasFeed() {
-            return nodes == Setup.Nodes.CURRENT;
-        }
-
-        @Override
         protected void reach(@Nullable Command command) throws IOException {
             if (closed) {
                 throw new IOException("closed");

@@ -64,7 +64,6 @@ public final class FakeTidemark {
 
     volatile boolean confirms = true;
     volatile boolean keepsLineages = true;
-    volatile boolean hasFeed = true;
     /** The number of writes that still succeed. */
     volatile int writesLeft = Integer.MAX_VALUE;
 
@@ -208,11 +207,6 @@ public final class FakeTidemark {
         @Override
         protected boolean keepsLineages() {
             return keepsLineages;
-        }
-
-        @Override
-        protected boolean hasFeed() {
-            return hasFeed;
         }
 
         @Override

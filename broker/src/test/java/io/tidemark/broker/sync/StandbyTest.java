@@ -45,12 +45,10 @@ class StandbyTest extends TermFixture {
         return broker;
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aPromotionNeedsNoTidemark(boolean hasFeed) {
-        tidemark.hasFeed = hasFeed;
+    @Test
+    void aPromotionNeedsNoTidemark() {
         publish(ROW, 500);
-        runBoth(hasFeed ? 0 : 3);
+        runBoth(0);
         assertThat(slave.broker.offset(ROW, 0)).isEqualTo(100);
         tidemark.down = true;
 

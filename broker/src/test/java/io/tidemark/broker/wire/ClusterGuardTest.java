@@ -1,5 +1,7 @@
 package io.tidemark.broker.wire;
 
+import io.tidemark.core.version.Releases;
+import io.tidemark.core.protocol.FieldName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -34,6 +36,8 @@ class ClusterGuardTest {
     /** The cluster that received each note. */
     private final List<String> noted = new CopyOnWriteArrayList<>();
 
+    private volatile String version = Releases.OLDEST_SUPPORTED;
+
     @AfterEach
     void close() throws IOException {
         for (MockNode node : nodes) {
@@ -64,6 +68,15 @@ class ClusterGuardTest {
         nodes.get(1).close();
 
         assertThatIOException().isThrownBy(() -> note(startBroker())).withMessageContaining("another Tidemark cluster");
+    }
+
+    @Test
+    void aNodeOfAnUnsupportedReleaseGetsNoRequest() throws IOException {
+        version = "0.7.0";
+        startNodes("A");
+
+        assertThatIOException().isThrownBy(() -> note(startBroker())).withMessageContaining("Upgrade the nodes to " + Releases.OLDEST_SUPPORTED + " first");
+        assertThat(noted).isEmpty();
     }
 
     @Test
@@ -160,7 +173,7 @@ class ClusterGuardTest {
                 noted.add(cluster);
             }
             byte[] body = request.code() == RequestCode.NODE_STATUS ? status : new byte[] {1, 0};
-            return RemotingFrameCodec.encode(RemotingCommand.response(request, 0, null, claim.toFields(), body));
+            return RemotingFrameCodec.encode(RemotingCommand.response(request, 0, null, claim.toFields().with(FieldName.VERSION, version), body));
         };
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** SelfTestTest and TlsConnectionTest diagnose real failures. */
 class DiagnosisTest {
     @ParameterizedTest
-    @CsvSource({"account, UNSIGNED", "signature, WRONG_SECRET", "permission, NOT_PERMITTED", "'', DENIED"})
+    @CsvSource({"account, UNSIGNED", "signature, WRONG_SECRET", "permission, NOT_PERMITTED", "'', OTHER"})
     void aDenialIsDiagnosedByItsField(String lacks, Diagnosis expected) {
         assertThat(Diagnosis.of(new RejectedException("NO_PERMISSION", "lacks the permission", 0, lacks)))
                 .isEqualTo(expected);

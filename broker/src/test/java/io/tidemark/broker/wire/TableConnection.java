@@ -51,8 +51,6 @@ public abstract class TableConnection implements Tidemark {
 
     protected abstract boolean keepsLineages();
 
-    protected abstract boolean hasFeed();
-
     protected String describeLineage(String stored) {
         return stored;
     }
@@ -167,9 +165,7 @@ public abstract class TableConnection implements Tidemark {
     @Override
     public FeedPage follow(long since, int waitMillis) throws IOException {
         Claim claim = describeClaim();
-        if (!hasFeed()) {
-            throw new RejectedException("UNSUPPORTED", "unknown request");
-        }
+        
         boolean relist = since == FeedPage.NO_REVISION || since != followedRevision;
         List<Row> changed = new ArrayList<>();
         if (relist || since != revision()) {

@@ -118,10 +118,9 @@ final class BrokersForgetCommand implements Callable<Integer> {
                 }
             }
             deletion.deleteGroups(plan, broker.orElseThrow(), reason, undo);
-            if (client.listBrokers().supported()) {
+            
                 // Drops the positions' lineage too, so that the broker keeps its own offsets if it ever returns.
                 ChangeAnswer unused = client.operation(reason.text()).forgetBroker(name);
-            }
         }
     }
 
@@ -138,7 +137,7 @@ final class BrokersForgetCommand implements Callable<Integer> {
 
     /** Otherwise the other brokers would report this one as not covered, which raises an alert. */
     private void retireIfGone(TidemarkClient client) throws TidemarkException {
-        if (Site.readIfServed(client).brokers().stream()
+        if (Site.read(client, false).report().brokers().stream()
                 .anyMatch(broker -> broker.broker().equals(name) && broker.state() == BrokerState.NOT_COVERED)) {
             client.operation(reason.text()).retireBrokerMembers(name);
         }

@@ -93,7 +93,7 @@ final class BrokersHistoryCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /** Nodes of 0.3.0 and older do not name the event. Of theirs, only 'brokers forget' is part of an operation. */
+    /** The events that 0.3.0 and older have stored have no name. Of those, only 'brokers forget' is part of an operation. */
     private static String reason(HistoryEvent event) {
         String reason = event.reason();
         if (event.kind() != HistoryEvent.Kind.CLAIM) {

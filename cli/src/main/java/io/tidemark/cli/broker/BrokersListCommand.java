@@ -55,17 +55,14 @@ final class BrokersListCommand implements Callable<Integer> {
                     .map(BrokerStatus::name)
                     .collect(Collectors.toSet());
             notices = client.listBrokerNotices();
-            report = Site.readIfServed(client);
+            report = Site.read(client, false).report();
         }
         if (output.format() == OutputFormat.table && !report.brokers().isEmpty()) {
             new ReportText(terminal, output, report).printList(list.brokers());
         } else {
             BrokerRows.print(terminal, output, list.brokers(), observing, notices);
         }
-        if (!list.supported()) {
-            terminal.say("Brokers cannot attach, because the cluster is below format level 3. Upgrade every node,"
-                    + " then run 'tidemark cluster upgrade'.");
-        } else if (list.brokers().isEmpty() && report.brokers().isEmpty()) {
+        if (list.brokers().isEmpty() && report.brokers().isEmpty()) {
             terminal.say(report.conclusion());
         }
         return ExitCode.DONE;

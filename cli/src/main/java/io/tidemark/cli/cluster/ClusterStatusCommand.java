@@ -127,7 +127,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 : Optional.empty();
     }
 
-    /** Returns a node's warning of a split. Older nodes give none, but the ids of their clusters differ. */
+    /** Returns the warning of a split, which the ids of the nodes' clusters or a node's own warning show. */
     private static Optional<String> split(ClusterStatus cluster) {
         List<NodeStatusBody> nodes = cluster.nodes().stream()
                 .flatMap(node -> node.status().stream())

@@ -22,9 +22,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "upgrade",
         description = {
-            "Raises the cluster's format level after all nodes were upgraded.",
-            "Until then the cluster writes only what the old release reads, so nodes can be rolled back. Afterwards they cannot. "
-                    + "Every voter and learner must be running."
+            "Shows the cluster's format level, and raises it if all nodes support a higher one.",
+            "Nodes of this release raise it themselves when they start, so there is nothing to do."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark cluster upgrade --execute --server 10.0.0.1:7911")
@@ -50,16 +49,13 @@ final class ClusterUpgradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         FormatLevelsBody levels = servers.askLeader(TidemarkConnection::formatLevels)
-                .orElseThrow(
-                        () -> new CommandFailedException(
-                                ExitCode.FAILED,
-                                "the leader's build supports only format level 1. Upgrade every node first. Nothing was changed."));
+                .orElseThrow();
         print(levels);
         int target =
                 levels.members().stream().mapToInt(Member::formatLevelMax).max().orElse(0);
         if (target <= levels.formatLevel()) {
             terminal.say(
-                    "The cluster is at format level " + levels.formatLevel() + ", the highest that its nodes support.");
+                    "The cluster is at format level " + levels.formatLevel() + ", the highest that its nodes support. There is nothing to do.");
             return ExitCode.DONE;
         }
         terminal.say("The cluster is at format level " + levels.formatLevel() + ". At level " + target

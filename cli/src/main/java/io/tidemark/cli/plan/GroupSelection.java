@@ -95,7 +95,7 @@ public final class GroupSelection {
     private Set<String> withoutRunning(TidemarkClient client, List<GroupLag> groups, Terminal terminal)
             throws TidemarkException {
         Instant since =
-                Instant.ofEpochMilli(Site.readIfServed(client).timeMillis()).minus(idle == null ? RUNNING : idle);
+                Instant.ofEpochMilli(Site.read(client, false).report().timeMillis()).minus(idle == null ? RUNNING : idle);
         Map<Boolean, List<String>> byRunning = groups.stream()
                 .collect(Collectors.partitioningBy(
                         group -> mayBeRunning(group) || hasRepeatedCommit(group.summary(), since),

@@ -234,6 +234,6 @@ public final class ResetPickup {
                 .flatMap(outcome -> outcome.position().cause().stream())
                 .findFirst()
                 .map(cause -> "The broker reports " + new FreeText(cause) + " instead.")
-                .orElse("The broker's report does not say. With a plug-in or node of 0.7.0 or older, that is normal.");
+                .orElse("The broker's report does not say.");
     }
 }

@@ -1,11 +1,11 @@
 package io.tidemark.cli.site;
 
+import io.tidemark.core.version.Releases;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.JsonBody;
-import io.tidemark.core.report.NodeWarnings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class CheckRestartCommand implements Callable<Integer> {
     /**
      * The fields are boxed, so that a missing one cannot pass for false or 0.
      *
-     * @param log absent up to release 0.7.0, where only the warnings show the state of the log
+     * @param log null only from a node of an unsupported release
      */
     record Member(
             String name,
@@ -58,7 +58,7 @@ final class CheckRestartCommand implements Callable<Integer> {
             Boolean voter,
             Boolean reachable,
             Long behind,
-            List<String> trouble,
+            
             @Nullable String log) {
         Member {
             Objects.requireNonNull(name, "name");
@@ -66,7 +66,6 @@ final class CheckRestartCommand implements Callable<Integer> {
             Objects.requireNonNull(voter, "voter");
             Objects.requireNonNull(reachable, "reachable");
             Objects.requireNonNull(behind, "behind");
-            trouble = List.copyOf(Objects.requireNonNull(trouble, "trouble"));
         }
     }
 
@@ -102,6 +101,9 @@ final class CheckRestartCommand implements Callable<Integer> {
         if (!cluster.node.equals(node)) {
             throw new CommandFailedException(ExitCode.FAILED, unknown("the response is from " + cluster.node));
         }
+        if (cluster.members.stream().anyMatch(member -> member.log == null)) {
+            throw new CommandFailedException(ExitCode.FAILED, Releases.nodeTooOld(node) + ".");
+        }
         return cluster;
     }
 
@@ -109,7 +111,7 @@ final class CheckRestartCommand implements Callable<Integer> {
         List<Member> others =
                 voters.stream().filter(voter -> !voter.name.equals(node)).toList();
         List<String> problems = others.stream()
-                .flatMap(voter -> whyNotReady(voter, voters).map(why -> voter.name + " " + why).stream())
+                .flatMap(voter -> whyNotReady(voter).map(why -> voter.name + " " + why).stream())
                 .toList();
         int ready = others.size() - problems.size();
         if (2 * ready > voters.size() || others.isEmpty()) {
@@ -128,28 +130,17 @@ final class CheckRestartCommand implements Callable<Integer> {
                         + ". See 'tidemark cluster status', and first start or repair the others.");
     }
 
-    private static Optional<String> whyNotReady(Member voter, List<Member> voters) {
+    private static Optional<String> whyNotReady(Member voter) {
         if (!voter.reachable) {
             return Optional.of("does not respond");
         } else if (!voter.role.equals("LEADER") && !voter.role.equals("FOLLOWER")) {
             return Optional.of("follows no leader");
-        } else if (!isLogWritable(voter, voters)) {
+        } else if (!"OK".equals(voter.log)) {
             return Optional.of("cannot write its log");
         }
         return voter.behind >= BEHIND_ENTRIES_LIMIT
                 ? Optional.of("is " + voter.behind + " entries behind")
                 : Optional.empty();
-    }
-
-    private static boolean isLogWritable(Member voter, List<Member> voters) {
-        if (voter.log != null) {
-            return voter.log.equals("OK");
-        }
-        return NodeWarnings.isLogWritable(voter.trouble)
-                && voters.stream()
-                        .filter(other -> other.role.equals("LEADER"))
-                        .noneMatch(leader ->
-                                NodeWarnings.stalledFollowersIn(leader.trouble).contains(voter.name));
     }
 
     private String unknown(String cause) {

@@ -30,8 +30,7 @@ public record EventsBody(List<Event> events, long knownSinceMillis, boolean comp
      * @param positions how many positions the entry changed in all groups
      * @param changes the changed positions that were asked for
      * @param subject what the entry named besides positions, such as "bookmark before-deploy"; or ""
-     * @param group the group under which the event is listed. It is "" for an event of no group, in an operation, and
-     *     from an older node
+     * @param group the group under which the event is listed. It is "" for an event of no group, and in an operation
      */
     public record Event(
             long revision,

@@ -81,19 +81,11 @@ public final class GroupAdvice {
         }
     }
 
-    /** Returns "" if no cause is known. Older nodes and plug-ins name none, but two follow from the position. */
-    private static String cause(Position queue) {
-        if (queue.cause() != null || queue.status() != GroupStatus.STALLED || queue.unknownMillis() != null) {
-            return Objects.toString(queue.cause(), "");
-        }
-        return queue.held() ? LagCause.RESET_WAITING.token() : queue.offset() < 0 ? LagCause.NEVER_READ.token() : "";
-    }
-
     private void explainCauses(List<Position> queues) {
         Map<Finding, List<Position>> findings = queues.stream()
-                .filter(queue -> !cause(queue).isEmpty())
+                .filter(queue -> queue.cause() != null)
                 .collect(Collectors.groupingBy(
-                        queue -> new Finding(cause(queue), queue.topic()), LinkedHashMap::new, Collectors.toList()));
+                        queue -> new Finding(Objects.toString(queue.cause(), ""), queue.topic()), LinkedHashMap::new, Collectors.toList()));
         if (summary.causes() != null) {
             summary.causes()
                     .forEach((cause, topics) ->
@@ -230,7 +222,7 @@ public final class GroupAdvice {
         Position worst = queues.stream()
                 .filter(queue -> queue.status() == summary.status()
                         && queue.unknownMillis() == null
-                        && cause(queue).isEmpty())
+                        && Objects.toString(queue.cause(), "").isEmpty())
                 .min(Comparator.comparing(queue -> queue.skipRepeats() == null))
                 .orElse(null);
         if (worst != null && worst.status() == GroupStatus.STOPPED) {

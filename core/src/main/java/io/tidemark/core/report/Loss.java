@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * One way in which some brokers lose messages when a replica fails, unless the full mode prevents it.
@@ -34,14 +33,6 @@ public record Loss(
     static final String UNKNOWN = "unknown";
     static final String SKIPS = "skipping-consumers";
     static final String DLEDGER = "dledger-recovery";
-
-    public Loss {
-        // A node of 0.7.0 sends only the text.
-        problem = Objects.requireNonNullElse(problem, text);
-        outlook = Objects.requireNonNullElse(outlook, "");
-        remedy = Objects.requireNonNullElse(remedy, "");
-        cost = Objects.requireNonNullElse(cost, "");
-    }
 
     /** Returns the losses of all brokers. Brokers with the same sentences share an entry. */
     static List<Loss> of(List<BrokerFacts> facts) {

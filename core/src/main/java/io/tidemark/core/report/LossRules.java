@@ -29,7 +29,7 @@ final class LossRules {
 
     List<Loss> apply() {
         if (possibleMasters().findAny().isEmpty()) {
-            return only(Loss.UNKNOWN, "Not known until its master reports, with a jar and nodes of 0.7.0 or later.");
+            return only(Loss.UNKNOWN, "Not known until its master reports.");
         }
         if (hasDledger) {
             release("5\\.[2-5]\\..*")
@@ -111,7 +111,6 @@ final class LossRules {
         }
     }
 
-    /** Jars up to 0.7.0 do not report whether the broker has had a timer message. */
     private void addTimers(String cause, LossRemedy remedy) {
         boolean hasHadOne = setting("timerMessages=true").isPresent();
         if (hasHadOne || setting("timerMessages=false").isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * Reads the facts that earlier jars and nodes gave only in a sentence. Those sentences can no longer change. Today's texts have codes
  * and fields instead, so no other class matches a sentence.
  */
-public final class OlderNotes {
+final class OlderNotes {
     /** Nodes up to 0.6.0. */
     private static final Pattern CLAIM = Pattern.compile("((\\S+) is the (?:acting )?master)(?: in epoch ([0-9]+))?");
 
@@ -32,11 +32,6 @@ public final class OlderNotes {
             NodeWarnings.SPLIT, Pattern.compile("the cluster is split"));
 
     private OlderNotes() {}
-
-    /** Whether the remark of a node up to 0.7.0 says that its history has a gap at the requested operation. */
-    public static boolean namesGap(String remark) {
-        return remark.contains("history is incomplete there");
-    }
 
     /** Returns the code that this release would give a node's warning. Its name is "" if there is none. */
     static NodeWarnings.Code codeOfWarning(String warning) {

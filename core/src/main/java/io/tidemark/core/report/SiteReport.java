@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a site's brokers, what to fix, and what Tidemark gains. A node serves it as JSON, and the page and the command line print it.
@@ -44,15 +43,6 @@ public record SiteReport(
             "Run your site's brokers/install on the broker's host, and restart the broker. Without a site, copy the tidemark-broker jar into its lib/ directory, and add tidemarkServers=HOST:PORT,... and tidemarkMode=observe to its broker.conf.";
 
     private static final int GROUPS_MAX = 10;
-
-    public SiteReport {
-        // A node of 0.6.0 sends none.
-        losses = Objects.requireNonNullElse(losses, List.of());
-        // Nor does one of 0.7.0 send these.
-        skipped = Objects.requireNonNullElse(skipped, "");
-        skips = Objects.requireNonNullElse(skips, List.of());
-        legend = Objects.requireNonNullElse(legend, Term.LEGEND);
-    }
 
     /** One group's share of a broker's repeats without Tidemark, if its consumers restart. */
     public record Group(String group, String broker, long mean, long peak) {}
@@ -174,11 +164,14 @@ public record SiteReport(
                         + " no plug-in. If a group also reads there, Tidemark neither shows that lag nor changes those offsets; use mqadmin for them.";
     }
 
-    private record Body(@Nullable SiteReport report) {}
+    private record Body(SiteReport report) {
+        Body {
+            Objects.requireNonNull(report, "report");
+        }
+    }
 
-    /** Reads the report in a response to {@code CHECK_BROKERS}. A node before 0.6.0 sends none. */
-    public static Optional<SiteReport> decode(byte[] body) {
-        return Optional.ofNullable(
-                JsonBody.decode(body, Body.class, "not a report on the brokers").report());
+    /** Reads the report in a response to {@code CHECK_BROKERS}. */
+    public static SiteReport decode(byte[] body) {
+        return JsonBody.decode(body, Body.class, "not a report on the brokers").report();
     }
 }

@@ -135,7 +135,7 @@ public record SkipHistory(List<Noted> notes, List<Reset> resets) {
                         "Consumers skipped " + Words.count(unlisted, listed == 0 ? "message" : "more message") + " on "
                                 + broker + ", whose offsets are not listed here.",
                         List.of(
-                                "This list is limited in size, and jars and nodes up to 0.7.0 list no offsets.",
+                                "This list is limited in size, and events that were recorded before 0.8.0 have no offsets.",
                                 "Search the master's broker.log for 'never got'. Each such line names a group and a queue,"
                                         + " and resume= is the offset to reset it to."),
                         List.of()));

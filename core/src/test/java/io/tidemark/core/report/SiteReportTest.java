@@ -50,7 +50,7 @@ class SiteReportTest {
                 .toList();
         SiteReport report =
                 SiteReport.of(0, List.of(broker), List.of("retired"), SiteReport.Failovers.of(events, true));
-        assertThat(SiteReport.decode(JsonBody.encode(Map.of("report", report)))).contains(report);
+        assertThat(SiteReport.decode(JsonBody.encode(Map.of("report", report)))).isEqualTo(report);
         return report;
     }
 

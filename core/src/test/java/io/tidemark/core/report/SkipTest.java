@@ -8,7 +8,6 @@ import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Verdict;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +91,7 @@ class SkipTest {
     }
 
     @Test
-    void theListSaysWhatItsBoundOrAnOldJarLeavesOut() {
+    void theListSaysWhatItsBoundOrAnOldEventLeavesOut() {
         counted = 3;
         assertThat(report().skips().get(0).headline()).contains("3 messages on a", "not listed");
 
@@ -109,16 +108,6 @@ class SkipTest {
         assertThat(SkipNote.parse("billing", "skipped: any (topic=orders stored=5 queues=3:7-7 group=bil..."))
                 .map(note -> note.inWords("a"))
                 .contains("Group billing skipped 1 message of topic orders on a: queue 3, offset 7.");
-    }
-
-    @Test
-    void theReportOfAnOlderNodeIsRead() {
-        String json = "{'report':{'losses':[{'brokers':['a'],'kind':'lost-tail','cause':'c','text':'Gone.'}]}}";
-        SiteReport old = SiteReport.decode(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8))
-                .orElseThrow();
-
-        assertThat(old.skips()).isEmpty();
-        assertThat(old.losses()).map(Loss::problem).containsExactly("Gone.");
     }
 
     private void skip(long revision, String group, String facts) {
@@ -151,7 +140,7 @@ class SkipTest {
                 List.of(),
                 SiteReport.Failovers.of(List.of(count), true),
                 new SkipHistory(notes, resets));
-        assertThat(SiteReport.decode(JsonBody.encode(Map.of("report", report)))).contains(report);
+        assertThat(SiteReport.decode(JsonBody.encode(Map.of("report", report)))).isEqualTo(report);
         return report;
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.server.access;
 
+import io.tidemark.core.version.Releases;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
@@ -40,6 +41,9 @@ public final class Rejections {
         NOT_PERMITTED(
                 "their account may not act for this broker",
                 "Add the broker's name to the account's brokers entry on all nodes, in a site with bin/site --brokers."),
+        OLD_JAR(
+                "they come from a tidemark-broker jar before " + Releases.OLDEST_SUPPORTED,
+                "Install the nodes' release of the jar, in a site with brokers/install, and restart the broker. Until then it runs without Tidemark."),
         TLS_REQUIRED(
                 "they do not use TLS", "Set tidemarkTlsTrust to the nodes' CA certificate, and restart the broker."),
         TLS_DISABLED(
@@ -55,6 +59,11 @@ public final class Rejections {
         Reason(String cause, String remedy) {
             this.cause = cause;
             this.remedy = remedy;
+        }
+
+        /** Words the response to a rejected request. */
+        public String remark() {
+            return "Tidemark rejects this broker's requests, because " + cause + ". " + remedy;
         }
     }
 
@@ -75,16 +84,20 @@ public final class Rejections {
         this.monotonicMillis = monotonicMillis;
     }
 
-    /** Records a rejected request, if a plug-in could have sent it. */
+    /** Records a request without permission, if a plug-in could have sent it. */
     public void add(RemotingCommand request, NoPermissionException rejection) {
+        boolean isSigned = !request.extFields().getOr(FieldName.ACCESS_KEY, "").isEmpty();
+        Reason reason = !isSigned
+                ? Reason.UNSIGNED
+                : rejection.caller().isAnonymous() ? Reason.WRONG_SECRET : Reason.NOT_PERMITTED;
+        add(request, rejection.caller(), reason);
+    }
+
+    /** Records a rejected request, if a plug-in could have sent it. */
+    public void add(RemotingCommand request, Caller caller, Reason reason) {
         String broker = request.extFields().getOr(FieldName.BROKER_NAME, "");
         if (OF_PLUGINS.contains(request.code()) && BROKER.matcher(broker).matches()) {
-            boolean isSigned =
-                    !request.extFields().getOr(FieldName.ACCESS_KEY, "").isEmpty();
-            Reason reason = !isSigned
-                    ? Reason.UNSIGNED
-                    : rejection.caller().isAnonymous() ? Reason.WRONG_SECRET : Reason.NOT_PERMITTED;
-            add(new Client(rejection.caller().address(), broker, reason));
+            add(new Client(caller.address(), broker, reason));
         }
     }
 

@@ -88,7 +88,7 @@ public final class ApiResources {
                 RequestCode.CHECK_BROKERS,
                 ExtFields.of(FieldName.REPORT, request.extFields().build().getOr(FieldName.REPORT, "failovers")),
                 reply,
-                response -> SiteReport.decode(response.body()).orElseThrow());
+                response -> SiteReport.decode(response.body()));
     }
 
     private record Snapshots(

@@ -1,5 +1,6 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.server.routing.PluginRelease;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -63,6 +64,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     private final ClientLimits.@Nullable Quota quota;
     private final RequestRouter router;
     private final ReadBarrier barrier;
+    private final PluginRelease plugin = new PluginRelease();
     private final OpenWatches watches = new OpenWatches();
     private final ListenSettings settings;
     private final RequestObserver observer;
@@ -143,7 +145,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         openRequests++;
         openRequestBytes += frame.bytes();
         router.route(
-                frame.command(), caller, new RequestExchange(this, quota, frame.command(), frame.bytes()), barrier);
+                frame.command(), caller, new RequestExchange(this, quota, frame.command(), frame.bytes()), barrier, plugin);
         // Check the connection's limits after every request, because one wake-up of the event loop may read the socket
         // many times. Requests that were already read are processed even if this pauses reading.
         readOrPause();

@@ -1,5 +1,6 @@
 package io.tidemark.server.routing;
 
+import io.tidemark.server.access.Rejections;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
@@ -59,7 +60,7 @@ public final class RequestRouter {
 
     /** Routes a request that belongs to no connection. */
     public void route(RemotingCommand request, Caller sender, RequestExchange exchange) {
-        route(request, sender, exchange, null);
+        route(request, sender, exchange, null, new PluginRelease());
     }
 
     /**
@@ -70,7 +71,7 @@ public final class RequestRouter {
      * @param barrier orders that connection's reads after its writes
      */
     public void route(
-            RemotingCommand request, Caller connection, RequestExchange exchange, @Nullable ReadBarrier barrier) {
+            RemotingCommand request, Caller connection, RequestExchange exchange, @Nullable ReadBarrier barrier, PluginRelease plugin) {
         int code = request.code();
         Route route = routes.get(code);
         if (route == null) {
@@ -85,6 +86,11 @@ public final class RequestRouter {
                 return;
             }
             access.require(caller, () -> served.needs(request));
+            if (plugin.isTooOld(request)) {
+                access.rejections().add(request, caller, Rejections.Reason.OLD_JAR);
+                exchange.fail(ErrorKind.REFUSED, Rejections.Reason.OLD_JAR.remark());
+                return;
+            }
             exchange.sentBy(caller);
             audit.watch(served, request, caller, exchange);
             if (barrier != null && barrier.hasOpenWrites() && served.readsLinearizably(request)) {

@@ -225,7 +225,7 @@ public final class BrokerMembers {
         }
         return Stream.concat(
                         brokers.stream().map(broker -> factsOf(broker, claimed.get(broker), rejected, voters)),
-                        notCovered.stream().map(BrokerFacts::new))
+                        notCovered.stream().map(check -> new BrokerFacts(check, null, null, 0, List.of(), 0)))
                 .sorted(Comparator.comparing(facts -> facts.check().verdict().broker()))
                 .toList();
     }

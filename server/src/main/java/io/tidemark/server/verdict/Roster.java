@@ -231,7 +231,7 @@ final class Roster {
         return new BrokerCheck(
                 verdict,
                 Coverage.of(reports),
-                verdict.verdict() == Verdict.PROTECTED || Verdicts.onlyObserves(verdict, reports),
+                verdict.verdict() == Verdict.PROTECTED || Verdicts.onlyObserves(verdict),
                 null);
     }
 }

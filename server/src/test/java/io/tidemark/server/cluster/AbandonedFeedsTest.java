@@ -1,5 +1,7 @@
 package io.tidemark.server.cluster;
 
+import io.tidemark.core.version.BuildVersion;
+import io.tidemark.core.protocol.FieldName;
 import static io.tidemark.server.remoting.BrokerSession.rowsOf;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -105,7 +107,7 @@ class AbandonedFeedsTest {
     }
 
     private RemotingCommand follow(String broker, long since) {
-        return requests.request(RequestCode.FOLLOW_BROKER, new FollowBrokerRequestHeader(broker, since, 0).toFields());
+        return requests.request(RequestCode.FOLLOW_BROKER, new FollowBrokerRequestHeader(broker, since, 0).toFields().with(FieldName.VERSION, BuildVersion.CURRENT));
     }
 
     /** The names are long enough for a response of more than 3 MB. */

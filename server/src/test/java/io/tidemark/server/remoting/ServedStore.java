@@ -1,5 +1,8 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.version.BuildVersion;
+import io.tidemark.core.protocol.FieldName;
 import static io.tidemark.core.protocol.RequestCode.COMMIT_OFFSETS;
 import static io.tidemark.core.protocol.RequestCode.QUERY_CONSUMER_OFFSET;
 import static io.tidemark.core.protocol.RequestCode.UPDATE_CONSUMER_OFFSET;
@@ -150,11 +153,12 @@ public final class ServedStore implements AutoCloseable {
     }
 
     public RemotingCommand request(int code, ExtFields fields) {
-        return RemotingCommand.request(code, opaque.incrementAndGet(), fields);
+        return request(code, fields, new byte[0]);
     }
 
     public RemotingCommand request(int code, ExtFields fields, byte[] body) {
-        return RemotingCommand.request(code, opaque.incrementAndGet(), fields, body);
+        ExtFields sent = RequestCode.isOfBrokerPlugin(code) ? fields.with(FieldName.VERSION, BuildVersion.CURRENT) : fields;
+ return RemotingCommand.request(code, opaque.incrementAndGet(), sent, body);
     }
 
     public RemotingCommand commit(int queueId, long offset) {

@@ -448,7 +448,7 @@ final class Attachment {
     private final class Publishing extends Attached {
         private final Environment.Watch watch;
 
-        /** Is read again with each mark while it has no lineage, because nodes below format level 5 drop that in silence. */
+        /** Is read again with each mark while it has no lineage, because nodes of 0.8.0 below format level 5 drop that in silence. */
         private Claim described = publisher.claim;
 
         Publishing(Publisher publisher) {

@@ -8,7 +8,6 @@ import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.FeedPage;
-import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
@@ -29,7 +28,7 @@ final class Follower {
 
     private static final long RETRY_MILLIS_MAX = 200;
 
-    /** The pause before all rows are read again, on nodes without a feed, or if they change faster than they can be listed. */
+    /** The pause before all rows are read again if they change faster than they can be listed. */
     private static final long RELIST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Environment environment;
@@ -73,7 +72,7 @@ final class Follower {
             return RETRY_MILLIS_MAX;
         }
         try {
-            followOrList();
+            follow();
             failure = "";
             retryMillis = 0;
             followedNanos = environment.nanos();
@@ -84,26 +83,6 @@ final class Follower {
             retryMillis = Math.max(RETRY_MILLIS_MIN, Math.min(2 * retryMillis, RETRY_MILLIS_MAX));
             return retryMillis;
         }
-    }
-
-    private void followOrList() throws IOException {
-        try {
-            follow();
-        } catch (RejectedException e) {
-            if (!e.errorKind.equals("UNSUPPORTED")) {
-                throw e;
-            }
-            pauseListing();
-            StoredState listed = StoredState.read(tidemark, tidemark.describeClaim());
-            if (listed != null) {
-                standby.receive(listed, true);
-            }
-        }
-    }
-
-    private void pauseListing() {
-        revision = FeedPage.NO_REVISION;
-        resumeNanos = environment.nanos() + RELIST_NANOS;
     }
 
     private void follow() throws IOException {
@@ -117,7 +96,8 @@ final class Follower {
             page = tidemark.follow(page.revision, 0);
         }
         if (page.relist) {
-            pauseListing();
+            revision = FeedPage.NO_REVISION;
+ resumeNanos = environment.nanos() + RELIST_NANOS;
             return;
         }
         StoredOffsets.collect(page.rows, rows);

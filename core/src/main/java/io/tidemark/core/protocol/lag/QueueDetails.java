@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a queue report that older plug-ins do not send. It is encoded as the name of the report's first topic, so
- * older nodes accept and relay it. The layout is in docs/internals/broker-protocol.md.
+ * The optional part of a queue report. It is encoded as the name of the report's first topic.
+ * The layout is in docs/internals/broker-protocol.md.
  *
  * @param truncated whether the broker left out groups or rows. Otherwise, the values of those that are absent are 0
  * @param readable the number of readable queues of each topic that also has unreadable queues in the report
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param causes ordered like {@code rows}. They may include a row in which the group has no offset
  * @param reads ordered like {@code rows}
  * @param filters by {@code topic@group}, the filters of consumers that do not agree on one
- * @param turns null if no message has waited for long, or the plug-in is of 0.7.0 or earlier
+ * @param turns null if no message has waited for long
  * @param resets ordered like {@code rows}; empty if the plug-in is of 0.8.0 or earlier
  * @param catalog null if the plug-in is of 0.8.0 or earlier, or the catalog did not fit
  */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param truncated whether the broker left out topics or rows to stay within the limits
  * @param topics each topic's queues, in ascending order of queue id
  * @param rows the rows that have lag, by {@code topic@group}
- * @param details null in the report of an older plug-in
+ * @param details null if the report has none
  */
 public record QueueReportBody(
         boolean truncated,

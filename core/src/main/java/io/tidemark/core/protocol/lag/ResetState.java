@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public enum ResetState {
     WAITING(LagCause.RESET_WAITING.code()),
     LOST(LagCause.RESET_LOST.code()),
-    /** No cause has this code, so nodes up to 0.7.0 ignore it. */
+    /** No cause has this code. */
     FOLLOWED(14),
     /** An application has pulled from the new offset, and has then jumped to one of its own. Only an observation gives this state. */
     CHOSEN(-1),
@@ -36,7 +36,7 @@ public enum ResetState {
     /**
      * Returns the state of a position in a response, or null if it is unknown.
      *
-     * @param token null if the node gives no state. For a node up to 0.7.0, the hold and the cause then decide
+     * @param token null if the node gives no state, as in a summary. The hold and the cause then decide
      */
     public static @Nullable ResetState of(@Nullable String token, boolean held, @Nullable String cause) {
         if (token == null) {

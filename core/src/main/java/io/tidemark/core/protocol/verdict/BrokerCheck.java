@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param uncovered what the verdict and its repeats do not cover on this broker; empty if they cover everything
  * @param wouldBeProtected whether the broker is protected, or would be if its observing members ran in full mode
- * @param stake null if no member has reported a figure, or the node is too old
+ * @param stake null if no member has reported a figure
  */
 public record BrokerCheck(
         @JsonUnwrapped BrokerVerdict verdict,
@@ -27,7 +27,7 @@ public record BrokerCheck(
         uncovered = List.copyOf(uncovered);
     }
 
-    /** Creates a check with only what older nodes send. */
+    /** Creates a check without figures, for members that do not observe. */
     public BrokerCheck(BrokerVerdict verdict, List<Uncovered> uncovered) {
         this(verdict, uncovered, verdict.verdict() == Verdict.PROTECTED, null);
     }

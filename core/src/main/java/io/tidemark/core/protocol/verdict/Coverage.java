@@ -9,18 +9,10 @@ import java.util.stream.Stream;
 
 /** Combines the exceptions that one broker's members report. They have no influence on the {@link Verdicts verdict}. */
 public final class Coverage {
-    static final Uncovered OLD_NODE = withoutGroups(
-            "old-node",
-            "There may be more to fix, because a node of release 0.4.0 does not pass on all that the replicas report.",
-            "Upgrade all nodes.");
-
-    static final Uncovered PREVIOUS_SECRET = withoutGroups(
+    static final Uncovered PREVIOUS_SECRET = new Uncovered(
             Uncovered.PREVIOUS_SECRET,
             "A replica still signs with its account's previous secret. Revoking that secret would cut it off from Tidemark.",
-            "Give it the new secret first, in a site with brokers/install. A jar up to 0.7.0 stays listed until its broker restarts.");
-
-    /** The only release whose jar sends reports without exceptions. */
-    private static final String OLD_RELEASE = "0.4.0";
+            "Give it the new secret first, in a site with brokers/install.", List.of(), List.of(), 0, -1);
 
     private Coverage() {}
 
@@ -35,7 +27,7 @@ public final class Coverage {
                         .thenComparing(MemberReport::address))
                 .toList();
         for (MemberReport report : live) {
-            for (Uncovered found : report.uncovered() == null ? List.of(unreported(report)) : report.uncovered()) {
+            for (Uncovered found :  report.uncovered()) {
                 byKind.merge(found.kind(), found.withMembers(List.of(report.address())), Coverage::join);
             }
         }
@@ -47,22 +39,4 @@ public final class Coverage {
                 Stream.concat(first.members().stream(), next.members().stream()).toList());
     }
 
-    /** An old node drops the exceptions from the reports that it relays, so their absence does not prove an old jar. */
-    private static Uncovered unreported(MemberReport report) {
-        if (!report.pluginVersion().equals(OLD_RELEASE)) {
-            return OLD_NODE;
-        }
-        String progress = report.rocketMqVersion().startsWith("4.")
-                ? "transactions"
-                : "POP retries, transactions and timer messages";
-        return withoutGroups(
-                "old-plugin",
-                "With the 0.4.0 jar, a failover can repeat " + progress
-                        + ", and a consumer that survives it can skip messages. That jar reports no other exceptions.",
-                "Install the current jar on each replica.");
-    }
-
-    private static Uncovered withoutGroups(String kind, String description, String remedy) {
-        return new Uncovered(kind, description, remedy, List.of(), List.of(), 0, -1);
-    }
 }

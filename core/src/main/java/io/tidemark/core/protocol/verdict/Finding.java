@@ -55,16 +55,16 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
         return unknown(
                 "no-reports",
                 "Master " + master
-                        + " sends its offsets, but no replica reports its state. The jars are 0.3.0 or older, or Tidemark has just started.",
-                "Upgrade the tidemark-broker jar, on the slaves first.");
+                        + " sends its offsets, but no replica reports its state. Tidemark may have just started.",
+                "If this lasts, see the master's broker.log.");
     }
 
     static Finding silentMaster(String master) {
         return unknown(
                 "silent-master",
                 "Master " + master
-                        + " has sent its offsets, but does not report its state. It has just started or failed, or its jar is 0.3.0 or older.",
-                "If this lasts, upgrade its tidemark-broker jar, or see its broker.log.");
+                        + " has sent its offsets, but does not report its state. It has just started or failed.",
+                "If this lasts, see its broker.log.");
     }
 
     static Finding noMaster(String master) {

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param mode "full", "strict" or "observe"
  * @param link a slave's end of its replication connection, or "" if it has none
  * @param peers the other ends of the member's replication connections, including those that it has lost
- * @param uncovered the exceptions to the forecast, without members; null if the jar or a relaying node is of 0.4.0
+ * @param uncovered the exceptions to the forecast, without members
  * @param topGroups the highest shares of the forecast's {@code repeatsWithout}, by group
  * @param neighbours some other brokers of the member's RocketMQ cluster, each with whether an operator has retired it
- * @param running the part of the forecast's repeats that consumers get even if they keep running; null before 0.6.0
- * @param settings those of RocketMQ's settings that decide whether a failure loses messages, each as name=value; none up to 0.6.0
+ * @param running the part of the forecast's repeats that consumers get even if they keep running; null if the report has no room for it
+ * @param settings those of RocketMQ's settings that decide whether a failure loses messages, each as name=value
  */
 public record MemberReport(
         String address,
@@ -39,7 +39,7 @@ public record MemberReport(
         Forecast forecast,
         String link,
         List<Peer> peers,
-        @Nullable List<Uncovered> uncovered,
+        List<Uncovered> uncovered,
         Map<String, Long> topGroups,
         Map<String, Boolean> neighbours,
         @Nullable Running running,
@@ -60,7 +60,7 @@ public record MemberReport(
 
     public MemberReport {
         peers = List.copyOf(peers);
-        uncovered = uncovered == null ? null : List.copyOf(uncovered);
+        uncovered =  List.copyOf(uncovered);
         topGroups = Map.copyOf(topGroups);
         neighbours = Map.copyOf(neighbours);
         settings = List.copyOf(settings);
@@ -112,9 +112,9 @@ public record MemberReport(
         return with(rest, uncovered);
     }
 
-    /** Returns a copy with the exception {@code previous-secret}. The report of a 0.4.0 jar, or a full one, has no place for it. */
+    /** Returns a copy with the exception {@code previous-secret}. A full report has no place for it. */
     public MemberReport withPreviousSecret() {
-        if (uncovered == null || uncovered.size() == ELEMENTS_MAX) {
+        if ( uncovered.size() == ELEMENTS_MAX) {
             return this;
         }
         MemberReport marked = with(
@@ -124,7 +124,7 @@ public record MemberReport(
         return marked.encode().length <= BYTES_MAX ? marked : this;
     }
 
-    private MemberReport with(List<Peer> otherPeers, @Nullable List<Uncovered> otherExceptions) {
+    private MemberReport with(List<Peer> otherPeers, List<Uncovered> otherExceptions) {
         return new MemberReport(
                 address,
                 session,
@@ -167,11 +167,9 @@ public record MemberReport(
             out.uint8(peer.connected() ? 1 : 0);
             out.varint(peer.sinceMillis());
         }
-        if (uncovered != null) {
-            out.varint(uncovered.size() + 1);
-            uncovered.forEach(each -> write(out, each));
-        }
-        if (uncovered != null && !(topGroups.isEmpty() && neighbours.isEmpty() && running == null)) {
+        out.varint(uncovered.size() + 1);
+ uncovered.forEach(each -> write(out, each));
+        if (!(topGroups.isEmpty() && neighbours.isEmpty() && running == null)) {
             out.varint(topGroups.size());
             topGroups.forEach((group, repeats) -> {
                 out.text(group);
@@ -224,7 +222,7 @@ public record MemberReport(
                 readForecast(in),
                 name(in, "link"),
                 list(in, "peers", () -> new Peer(name(in, "peer"), in.flags(1) != 0, number(in, "sinceMillis"))),
-                in.position() == bytes.length ? null : readUncovered(in),
+                readUncovered(in),
                 in.position() == bytes.length
                         ? Map.of()
                         : byName(in, "topGroups", ELEMENTS_MAX, () -> number(in, "repeats")),
@@ -245,11 +243,11 @@ public record MemberReport(
         return values;
     }
 
-    private static @Nullable List<Uncovered> readUncovered(BodyReader in) {
+    private static List<Uncovered> readUncovered(BodyReader in) {
         int count = in.index("uncovered", ELEMENTS_MAX + 2) - 1;
         if (count < 0) {
-            return null;
-        }
+ throw BodyReader.corruption("uncovered=0, expected the number of exceptions plus 1");
+ }
         return elements(
                 count,
                 () -> new Uncovered(

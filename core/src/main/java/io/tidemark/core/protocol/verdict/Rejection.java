@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * verdict, and never changes one.
  *
  * @param address the client's IP address
- * @param broker the broker that its requests name; "" for a failed TLS handshake, or a jar up to 0.7.0
+ * @param broker the broker that its requests name; "" for a failed TLS handshake, or a status request that names none
  * @param cause a sentence with the address and the reason
  * @param remedy what to do, as sentences
  */
@@ -22,7 +22,7 @@ public record Rejection(String address, String broker, String cause, String reme
 
     private record Body(@Nullable List<Rejection> rejections) {}
 
-    /** Reads the rejections in a response to {@code CHECK_BROKERS}. A node up to 0.7.0 sends none. */
+    /** Reads the rejections in a response to {@code CHECK_BROKERS}. */
     public static List<Rejection> decode(byte[] body) {
         List<Rejection> rejections =
                 JsonBody.decode(body, Body.class, "not a list of verdicts").rejections();

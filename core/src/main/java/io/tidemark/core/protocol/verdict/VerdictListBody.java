@@ -25,19 +25,16 @@ public record VerdictListBody(List<BrokerCheck> brokers) {
 
     record AddedFields(List<Added> brokers) {}
 
-    /** @param uncovered null from a node of 0.4.0 */
     record Added(
-            @Nullable List<Uncovered> uncovered,
+            List<Uncovered> uncovered,
             boolean wouldBeProtected,
             @Nullable Stake stake) {
         Added {
-            uncovered = uncovered == null ? null : List.copyOf(uncovered);
+            uncovered =  List.copyOf(uncovered);
         }
 
         BrokerCheck to(BrokerVerdict verdict) {
-            return uncovered == null
-                    ? new BrokerCheck(verdict, List.of(Coverage.OLD_NODE))
-                    : new BrokerCheck(verdict, uncovered, wouldBeProtected, stake);
+            return  new BrokerCheck(verdict, uncovered, wouldBeProtected, stake);
         }
     }
 

@@ -125,10 +125,8 @@ public final class Verdicts {
     }
 
     /** Whether only the observe mode stands between a verdict and {@code PROTECTED}. */
-    public static boolean onlyObserves(BrokerVerdict verdict, List<Heard> reports) {
-        // The 0.4.0 jar gives this cause whatever else is wrong, and sends no exceptions.
-        return verdict.kind().equals(OBSERVING)
-                && reports.stream().allMatch(heard -> heard.report().uncovered() != null);
+    public static boolean onlyObserves(BrokerVerdict verdict) {
+        return verdict.kind().equals(OBSERVING);
     }
 
     private BrokerVerdict combine(@Nullable Claim claim, boolean settled) {

@@ -45,17 +45,11 @@ let stopView;
 let clusterId = "";
 let failures = 0;
 
-async function askCluster(signal) {
-    const cluster = await ask("api/v1/cluster", {}, signal);
-    // During an upgrade, a load balancer may pick a node of 0.7.0, which reports its readiness only separately.
-    return cluster.ready === undefined ? {...await ask("health/ready", {}, signal), ...cluster} : cluster;
-}
-
 async function lookAtCluster(signal) {
     let cluster;
     let activity;
     try {
-        [cluster, activity] = await Promise.all([askCluster(signal), ask("api/v1/activity", {}, signal)]);
+        [cluster, activity] = await Promise.all([ask("api/v1/cluster", {}, signal), ask("api/v1/activity", {}, signal)]);
     } catch (failure) {
         showSilence(failure);
         return;

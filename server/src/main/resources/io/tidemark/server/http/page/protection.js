@@ -37,8 +37,8 @@ function peakOf({peakWithout, peakMillis}) {
     return peakWithout === 0 ? "" : `peak without it: ${number(peakWithout)}${peakMillis === 0 ? "" : ` on ${dayAndTime(peakMillis)}`}`;
 }
 
-/** Returns the cells Brokers, Now, the loss, and its remedies without and with Tidemark. A node of 0.7.0 sends only the text. */
-export function lossCells({brokers, cause, text, problem = text, active = true, outlook = "", remedy = "", cost = ""}) {
+/** Returns the cells Brokers, Now, the loss, and its remedies without and with Tidemark. */
+export function lossCells({brokers, cause, problem, active, outlook, remedy, cost}) {
     return [
         {text: brokers.slice(0, 3).join(", "), note: brokers.length > 3 ? `and ${number(brokers.length - 3)} more` : ""},
         cause === "" ? "–" : {text: active ? "At risk" : "Prevented", sign: active ? "warning" : "well"},

@@ -8,8 +8,7 @@ import {noReport} from "./protection.js";
 export function watchReport(changed) {
     repeat(async (signal) => {
         // Only the report with the failovers has the skipped messages.
-        changed(await ask("api/v1/report", {report: "failovers"}, signal).then(
-            (report) => ({skips: [], legend: [], ...report}), // a node of 0.7.0 behind the same proxy sends neither
+        changed(await ask("api/v1/report", {report: "failovers"}, signal).catch(
             (failure) => noReport(`The brokers cannot be checked: ${failure.message}`)));
     }, backOff(2_000, 10_000));
 }

@@ -1,5 +1,8 @@
 package io.tidemark.server.handler.broker;
 
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.failover.wire.RawClient;
+import org.jspecify.annotations.Nullable;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static io.tidemark.server.remoting.BrokerSession.upgraded;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -77,7 +80,7 @@ class ReplicaAccessTest {
         assertThat(check().uncovered()).extracting(Uncovered::kind).doesNotContain("previous-secret");
     }
 
-    /** A jar first asks for the node's status. Up to 0.7.0, it names no broker in that request. */
+    /** A jar first asks for the node's status. */
     @ParameterizedTest
     @CsvSource({
         "brokers, a-wrong-secret,   11003, broker-b, wrong secret key, secret key",
@@ -88,6 +91,39 @@ class ReplicaAccessTest {
     void aSilentSlaveHasTheCauseOfItsRejections(
             String account, String secret, int code, String broker, String cause, String remedy) {
         awaitCause(() -> send(code, broker, new byte[0], account, secret), cause, remedy);
+    }
+
+    /** Jars up to 0.3.0 begin with their own requests. Later ones first ask for the status, and 0.8.0 names its broker there. */
+    @ParameterizedTest
+    @CsvSource({",, false", "'',, false", "broker-b, 0.7.0, false", "broker-b,, true", ", 0.9.0, true"})
+    void onlyAJarOfASupportedReleaseIsServed(@Nullable String nameInStatus, @Nullable String version, boolean isServed) throws Exception {
+        RawClient jar = served.connect();
+        if (nameInStatus != null) {
+            succeeded(call(jar, RequestCode.NODE_STATUS, nameInStatus.isEmpty() ? ExtFields.EMPTY : ExtFields.of(FieldName.BROKER_NAME, nameInStatus)));
+        }
+        ExtFields fields = ExtFields.of(FieldName.BROKER_NAME, "broker-b");
+
+        RemotingCommand response = call(jar, RequestCode.DESCRIBE_CLAIM, version == null ? fields : fields.with(FieldName.VERSION, version));
+
+        if (isServed) {
+            succeeded(response);
+        } else {
+            assertThat(BrokerSession.errorOf(response)).isEqualTo(ErrorKind.REFUSED);
+            assertThat(response.remark()).contains("jar before 0.8.0", "brokers/install");
+        }
+    }
+
+    @Test
+    void aSilentSlaveIsExplainedByItsOldJar() throws Exception {
+        RawClient jar = served.connect();
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(250)).untilAsserted(() -> {
+            call(jar, RequestCode.REPORT_MEMBER, ExtFields.of(FieldName.BROKER_NAME, "broker-b"));
+            assertThat(check().verdict().cause()).contains("from 127.0.0.1", "jar before 0.8.0");
+        });
+    }
+
+    private static RemotingCommand call(RawClient jar, int code, ExtFields fields) throws Exception {
+        return jar.call(new RequestSigner(BrokerSession.SECRET).sign(RemotingCommand.request(code, 1, fields), "brokers"));
     }
 
     @Test

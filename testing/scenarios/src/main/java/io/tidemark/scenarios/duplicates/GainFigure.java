@@ -167,7 +167,6 @@ public record GainFigure(String name, Workload workload, Protocol protocol, bool
     }
 
     private static SiteReport report(Stage stage) throws TidemarkException {
-        return SiteReport.decode(stage.tidemark().client().reportOnBrokers(true))
-                .orElseThrow();
+        return SiteReport.decode(stage.tidemark().client().reportOnBrokers(true));
     }
 }

@@ -29,7 +29,6 @@ public final class ReportedLosses {
 
     private static Stream<String> read(Side side) throws TidemarkException {
         return SiteReport.decode(side.stage().tidemark().client().reportOnBrokers(false))
-                .orElseThrow()
                 .losses()
                 .stream()
                 .map(Loss::kind);
