@@ -136,19 +136,16 @@ public interface OffsetStore {
     /**
      * Starts a copy of the table. The node catches up with every write acknowledged before the call, saves a snapshot,
      * and returns the first part of the snapshot file.
-     *
-     * @param levelFour whether the client cannot read the snapshot of a format level above 4
      */
-    void beginCopy(boolean levelFour, SnapshotPartListener listener);
+    void beginCopy( SnapshotPartListener listener);
 
     /**
      * Reads another part of a snapshot whose copy was started on this node.
      *
      * @param revision the snapshot's revision
      * @param from the byte offset of the part in the file
-     * @param levelFour as when the copy was started
      */
-    void continueCopy(long revision, long from, boolean levelFour, SnapshotPartListener listener);
+    void continueCopy(long revision, long from,  SnapshotPartListener listener);
 
     /** Returns this node's view of itself and its cluster. Uses cached values and never blocks. */
     StoreStatus status();

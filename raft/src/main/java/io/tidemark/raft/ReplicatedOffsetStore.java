@@ -356,15 +356,12 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     @Override
-    public void beginCopy(boolean levelFour, SnapshotPartListener listener) {
+    public void beginCopy( SnapshotPartListener listener) {
         // The linearizable read makes this node catch up with every write that any node has acknowledged.
         readAll(ReadConsistency.LINEARIZABLE, new TableListener() {
             @Override
             public void completed(FrozenOffsets table) {
-                if (levelFour && table.summary().formatLevel() > FormatLevel.HISTORY) {
-                    snapshots.copies().beginAtLevelFour(listener);
-                    return;
-                }
+                
                 snapshots.saveForCopy(new SnapshotListener() {
                     @Override
                     public void saved(long revision) {
@@ -392,8 +389,8 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     @Override
-    public void continueCopy(long revision, long from, boolean levelFour, SnapshotPartListener listener) {
-        snapshots.copies().read(revision, from, levelFour, listener);
+    public void continueCopy(long revision, long from,  SnapshotPartListener listener) {
+        snapshots.copies().read(revision, from,  listener);
     }
 
     @Override

@@ -31,18 +31,4 @@ public final class FrozenClaim {
         return hash;
     }
 
-    /** Returns this claim without the members that need format level 5. */
-    FrozenClaim atLevelFour() {
-        return new FrozenClaim(
-                new Claim(
-                        claim.broker(),
-                        claim.token(),
-                        claim.claimant(),
-                        claim.sequence(),
-                        claim.activeMillis(),
-                        claim.progress(),
-                        claim.unseenChanges(),
-                        claim.overflow()),
-                unseen);
-    }
 }

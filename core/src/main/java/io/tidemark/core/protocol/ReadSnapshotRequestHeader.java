@@ -5,23 +5,12 @@ package io.tidemark.core.protocol;
  *
  * @param revision the snapshot's revision from an earlier response, or {@link #NEW} to take a new snapshot
  * @param from the byte offset in the snapshot file at which the part starts
- * @param formatLevelMax the highest format level whose snapshots the client can read
+ * @param formatLevelMax the highest format level whose snapshots the client can read; without the field, any
  */
 public record ReadSnapshotRequestHeader(long revision, long from, long formatLevelMax) {
 
-    /** The {@link #formatLevelMax} of a request without that field; no release that omits the field reads more. */
-    public static final long FORMAT_LEVEL_DEFAULT = 4;
-
     /** Requests a new snapshot, which includes every write acknowledged before the request. */
     public static final long NEW = 0;
-
-    /** The request for the first part of a new snapshot. */
-    public static final ReadSnapshotRequestHeader FIRST = new ReadSnapshotRequestHeader(NEW, 0);
-
-    /** Creates a header without the field {@code formatLevelMax}. */
-    public ReadSnapshotRequestHeader(long revision, long from) {
-        this(revision, from, FORMAT_LEVEL_DEFAULT);
-    }
 
     /**
      * Parses the fields.
@@ -29,7 +18,7 @@ public record ReadSnapshotRequestHeader(long revision, long from, long formatLev
      * @throws InvalidFieldException if a field is malformed, or only one of the two fields is present
      */
     public static ReadSnapshotRequestHeader from(ExtFields fields) {
-        long level = fields.nonNegativeOr(FieldName.FORMAT_LEVEL_MAX, FORMAT_LEVEL_DEFAULT);
+        long level = fields.nonNegativeOr(FieldName.FORMAT_LEVEL_MAX, Long.MAX_VALUE);
         if (fields.get(FieldName.REVISION) == null && fields.get(FieldName.FROM) == null) {
             return new ReadSnapshotRequestHeader(NEW, 0, level);
         }
@@ -42,7 +31,7 @@ public record ReadSnapshotRequestHeader(long revision, long from, long formatLev
         if (revision != NEW) {
             fields.add(FieldName.REVISION, revision).add(FieldName.FROM, from);
         }
-        return fields.addUnless(FieldName.FORMAT_LEVEL_MAX, formatLevelMax, FORMAT_LEVEL_DEFAULT)
+        return fields.add(FieldName.FORMAT_LEVEL_MAX, formatLevelMax)
                 .build();
     }
 }

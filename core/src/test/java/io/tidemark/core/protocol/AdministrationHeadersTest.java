@@ -27,7 +27,7 @@ class AdministrationHeadersTest {
                         .isEqualTo(clone));
         ChangedResponseHeader changed = new ChangedResponseHeader(9, 3_000_000_000L);
         assertThat(ChangedResponseHeader.from(changed.toFields())).isEqualTo(changed);
-        ReadSnapshotRequestHeader further = new ReadSnapshotRequestHeader(9, 1 << 20);
+        ReadSnapshotRequestHeader further = new ReadSnapshotRequestHeader(9, 1 << 20, 5);
         assertThat(ReadSnapshotRequestHeader.from(further.toFields())).isEqualTo(further);
         ReadSnapshotRequestHeader newer = new ReadSnapshotRequestHeader(ReadSnapshotRequestHeader.NEW, 0, 5);
         assertThat(newer.toFields()).hasToString("{formatLevelMax=5}");
@@ -38,8 +38,7 @@ class AdministrationHeadersTest {
 
     @Test
     void snapshotRequestHasBothRevisionAndFromOrNeither() {
-        assertThat(ReadSnapshotRequestHeader.FIRST.toFields().isEmpty()).isTrue();
-        assertThat(ReadSnapshotRequestHeader.from(ExtFields.EMPTY)).isEqualTo(ReadSnapshotRequestHeader.FIRST);
+        assertThat(ReadSnapshotRequestHeader.from(ExtFields.EMPTY)).isEqualTo(new ReadSnapshotRequestHeader(ReadSnapshotRequestHeader.NEW, 0, Long.MAX_VALUE));
         assertThatThrownBy(() -> ReadSnapshotRequestHeader.from(ExtFields.of("from", "0")))
                 .hasMessage("revision is missing");
         assertThatThrownBy(() -> ReadSnapshotRequestHeader.from(ExtFields.of("revision", "0")))

@@ -73,9 +73,7 @@ class FormatSixTest {
 
         OffsetTable loaded = new OffsetSnapshotLoader().load(write(table)).table();
         assertThat(loaded.claims()).extracting(Claim::broker).doesNotContain(broker);
-        Path converted = directory.resolve("converted.json");
-        new OffsetSnapshotWriter().write(new LevelFourView(loaded.freeze()), Tables.ORIGIN, converted);
-        assertThat(new OffsetSnapshotLoader().load(converted).table().claims()).hasSameSizeAs(loaded.claims());
+        
 
         loaded.apply(1_001, 9, 0, editor -> editor.putClaim(broker, new Claimant(0, "host:1", 1, false), 0));
         assertThat(loaded.claims())
@@ -85,7 +83,7 @@ class FormatSixTest {
     }
 
     @Test
-    void anObservingClaimIsSavedAndHashedButNotInTheLevelFourView() throws IOException {
+    void anObservingClaimIsSavedAndHashed() throws IOException {
         OffsetTable table = Tables.withLineages();
         BrokerWrite write = new BrokerWrite(10, 1, 0, 0, BrokerWrite.NO_MARK, 0, BrokerRows.none("broker-c"), "", true);
         table.apply(13, 5, 0, editor -> editor.write(write, 0));
@@ -98,9 +96,7 @@ class FormatSixTest {
         Files.writeString(file, CorruptSnapshotTest.withChecksum(text.replace("\"observing\":1,", "")));
         assertThatThrownBy(() -> new OffsetSnapshotLoader().load(file)).hasMessageContaining("tableHash");
 
-        Path converted = directory.resolve("converted.json");
-        new OffsetSnapshotWriter().write(new LevelFourView(table.freeze()), Tables.ORIGIN, converted);
-        assertThat(new OffsetSnapshotLoader().load(converted).table().claims()).noneMatch(Claim::observing);
+        
     }
 
     @Test
@@ -114,26 +110,6 @@ class FormatSixTest {
                 .contains(
                         "\"format\":6",
                         before.substring(before.indexOf("\"tableHash\""), before.indexOf("\"crc32c\"")));
-    }
-
-    @Test
-    void theLevelFourViewIsAValidFileOfFormat5() throws IOException {
-        Path file = directory.resolve("converted.json");
-        new OffsetSnapshotWriter().write(new LevelFourView(Tables.withLineages().freeze()), Tables.ORIGIN, file);
-
-        assertThat(file).content().contains("\"format\":5").doesNotContain("lineage", "notice");
-        assertThat(new OffsetSnapshotLoader().load(file).table().claims())
-                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("lineage", "notice")
-                .isEqualTo(Tables.withLineages().claims());
-    }
-
-    @Test
-    void theLevelFourViewKeepsMovedTimesBookmarksAndGroupClaims() throws IOException {
-        Path file = directory.resolve("converted.json");
-        OffsetTable table = Tables.withBookmarks();
-        new OffsetSnapshotWriter().write(new LevelFourView(table.freeze()), Tables.ORIGIN, file);
-
-        assertThat(file).hasSameBinaryContentAs(write(table));
     }
 
     @ParameterizedTest

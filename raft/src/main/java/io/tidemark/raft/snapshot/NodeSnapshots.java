@@ -99,7 +99,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
         this.current = new NodeTable(table, node, origin, serviceFactory, saveHistory);
         this.lateFile = new LateFileWatch(settings.snapshotInterval(), directory.publishedFile(), troubles);
         this.publisher = new SnapshotPublisher(directory, current, this::fileIsCurrent, troubles);
-        this.copies = new SnapshotCopies(new OpenSnapshots(directory), table, origin);
+        this.copies = new SnapshotCopies(new OpenSnapshots(directory));
         this.requests = Threads.pool("snapshot-requests", 1);
         this.scheduler = new SnapshotScheduler(
                 new SnapshotSchedule(

@@ -22,15 +22,11 @@ public final class SnapshotCopies implements AutoCloseable {
     /** Accessed only by that thread. */
     private final OpenSnapshots snapshots;
 
-    private final OffsetTable table;
-    private final SnapshotOrigin origin;
 
     private final ScheduledExecutorService thread = Threads.scheduler("snapshot-copies");
 
-    SnapshotCopies(OpenSnapshots snapshots, OffsetTable table, SnapshotOrigin origin) {
+    SnapshotCopies(OpenSnapshots snapshots) {
         this.snapshots = snapshots;
-        this.table = table;
-        this.origin = origin;
         var unused = thread.scheduleWithFixedDelay(
                 this::closeIdle, OpenSnapshots.IDLE_SECONDS, OpenSnapshots.IDLE_SECONDS, TimeUnit.SECONDS);
     }
@@ -40,16 +36,11 @@ public final class SnapshotCopies implements AutoCloseable {
         run(listener, () -> deliver(snapshots.begin(), listener));
     }
 
-    /** Begins to copy the current table as a snapshot of format level 4, for a client that cannot read a newer one. */
-    public void beginAtLevelFour(SnapshotPartListener listener) {
-        run(listener, () -> deliver(snapshots.beginAtLevelFour(table.freeze(), origin), listener));
-    }
-
     /** Reads another part of a copy in progress. */
-    public void read(long revision, long from, boolean levelFour, SnapshotPartListener listener) {
+    public void read(long revision, long from,  SnapshotPartListener listener) {
         run(listener, () -> {
             OpenSnapshots.Part part =
-                    levelFour ? snapshots.readAtLevelFour(revision, from) : snapshots.read(revision, from);
+                     snapshots.read(revision, from);
             if (part == null) {
                 listener.failed(new StoreFailure(
                         FailureKind.REFUSED,

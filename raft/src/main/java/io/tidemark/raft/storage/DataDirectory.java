@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
  *   founding                   the record of a restore or recovery; deleted once it is reported
  *   successor/                 staged storage that will replace this one, see {@link #successor}
  *   config/consumerOffset.json the published snapshot, and .bak, the previous one
- *   backup.tmp                 a backup for an older client; deleted once it is written and open
  *   history/                   the history store; derived data, which the node can rebuild
  *   history.import             exported history; deleted once it is imported
  *   misdated                   the periods whose changes a wrong clock has misdated, if there are any
@@ -121,11 +120,6 @@ public record DataDirectory(Path root, Path logPath) {
 
     public Path snapshotBallastFile() {
         return snapshots().resolve("ballast");
-    }
-
-    /** Returns the file of a backup for an older client. It exists only while it is written. */
-    Path convertedSnapshotFile() {
-        return root.resolve("backup.tmp");
     }
 
     /** Returns the path at which the newest snapshot is published. */

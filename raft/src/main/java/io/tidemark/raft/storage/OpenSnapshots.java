@@ -40,7 +40,7 @@ public final class OpenSnapshots implements AutoCloseable {
 
     private final DataDirectory directory;
     private final LongSupplier nanoTime;
-    private final Map<Key, OpenFile> files = new HashMap<>();
+    private final Map<Long, OpenFile> files = new HashMap<>();
 
     public OpenSnapshots(DataDirectory directory) {
         this(directory, System::nanoTime);
@@ -81,33 +81,11 @@ public final class OpenSnapshots implements AutoCloseable {
 
     /** Begins a copy of the newest snapshot, and returns its first part. */
     public Part begin() throws IOException {
-        return first(openNewest());
-    }
-
-    /** Writes a table as a snapshot of format level 4, begins a copy of that file, and returns its first part. */
-    public Part beginAtLevelFour(FrozenOffsets table, SnapshotOrigin origin) throws IOException {
-        Key key = new Key(table.summary().index(), true);
-        OpenFile file = files.get(key);
-        if (file == null) {
-            evictIfFull();
-            Path path = directory.convertedSnapshotFile();
-            try {
-                new OffsetSnapshotWriter().write(new LevelFourView(table), origin, path);
-                file = new OpenFile(FileChannel.open(path));
-                files.put(key, file);
-            } finally {
-                Files.deleteIfExists(path);
-            }
-        }
-        file.copies++;
-        return first(key);
-    }
-
-    private Part first(Key key) throws IOException {
-        Part first = read(key, 0);
+        long revision = openNewest();
+        Part first = read(revision, 0);
         if (first == null) {
             throw new IllegalStateException(
-                    "the snapshot revision=" + key.revision() + " is not open although it was just opened");
+                    "the snapshot revision=" + revision + " is not open although it was just opened");
         }
         return first;
     }
@@ -116,17 +94,8 @@ public final class OpenSnapshots implements AutoCloseable {
      * Reads the part at a byte offset. Returns null if this snapshot is not being copied or the offset is past its end.
      */
     public @Nullable Part read(long revision, long from) throws IOException {
-        return read(new Key(revision, false), from);
-    }
-
-    /** Reads a part like {@link #read(long, long)}, but of the converted file if this revision has one. */
-    public @Nullable Part readAtLevelFour(long revision, long from) throws IOException {
-        return read(new Key(revision, files.containsKey(new Key(revision, true))), from);
-    }
-
-    private @Nullable Part read(Key key, long from) throws IOException {
-        long revision = key.revision();
-        OpenFile file = files.get(key);
+        
+        OpenFile file = files.get(revision);
         if (file == null || from >= file.bytes) {
             return null;
         }
@@ -138,7 +107,7 @@ public final class OpenSnapshots implements AutoCloseable {
             }
         }
         if (from + part.capacity() == file.bytes && --file.copies == 0) {
-            close(key, file);
+            close(revision, file);
         }
         return new Part(revision, file.bytes, part.array());
     }
@@ -148,20 +117,20 @@ public final class OpenSnapshots implements AutoCloseable {
         return files.size();
     }
 
-    private Key openNewest() throws IOException {
+    private long openNewest() throws IOException {
         for (int i = 1; ; i++) {
             NewestSnapshot newest = NewestSnapshot.find(directory)
                     .orElseThrow(() -> new IOException("there is no snapshot in " + directory.snapshots()));
-            Key key = new Key(newest.index(), false);
+            long revision = newest.index();
             try {
-                OpenFile file = files.get(key);
+                OpenFile file = files.get(revision);
                 if (file == null) {
                     file = new OpenFile(FileChannel.open(newest.offsets()));
                     evictIfFull();
-                    files.put(key, file);
+                    files.put(revision, file);
                 }
                 file.copies++;
-                return key;
+                return revision;
             } catch (NoSuchFileException e) {
                 if (i == TRIES) {
                     throw e;
@@ -176,29 +145,29 @@ public final class OpenSnapshots implements AutoCloseable {
             return;
         }
         long now = nanoTime.getAsLong();
-        Map.Entry<Key, OpenFile> idlest = Collections.max(
+        Map.Entry<Long, OpenFile> idlest = Collections.max(
                 files.entrySet(), Comparator.comparingLong(open -> now - open.getValue().lastReadNanos));
         close(idlest.getKey(), idlest.getValue());
     }
 
     /** Closes the files of abandoned copies. */
     public void closeIdle() throws IOException {
-        List<Key> idle = new ArrayList<>();
-        files.forEach((key, file) -> {
+        List<Long> idle = new ArrayList<>();
+        files.forEach((revision, file) -> {
             if (nanoTime.getAsLong() - file.lastReadNanos >= IDLE_SECONDS * 1_000_000_000L) {
-                idle.add(key);
+                idle.add(revision);
             }
         });
-        for (Key key : idle) {
-            OpenFile file = files.get(key);
+        for (long revision : idle) {
+            OpenFile file = files.get(revision);
             if (file != null) {
-                close(key, file);
+                close(revision, file);
             }
         }
     }
 
-    private void close(Key key, OpenFile file) throws IOException {
-        files.remove(key);
+    private void close(long revision, OpenFile file) throws IOException {
+        files.remove(revision);
         file.channel.close();
     }
 
@@ -209,9 +178,6 @@ public final class OpenSnapshots implements AutoCloseable {
         }
         files.clear();
     }
-
-    /** @param converted whether the file was written by {@link #beginAtLevelFour} */
-    private record Key(long revision, boolean converted) {}
 
     /** A snapshot file with at least one copy in progress. */
     private final class OpenFile {

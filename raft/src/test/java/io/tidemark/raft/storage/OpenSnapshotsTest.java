@@ -42,39 +42,6 @@ class OpenSnapshotsTest {
     }
 
     @Test
-    void aConvertedCopyLeavesNoFileAndIsReadOnlyByOlderClients() throws Exception {
-        OffsetTable table = OffsetTable.empty(FormatLevel.LINEAGE);
-        table.apply(
-                7,
-                1,
-                1_000,
-                editor -> IntStream.range(0, 50_000).forEach(queueId -> editor.put("t@g", queueId, Long.MAX_VALUE)));
-
-        OpenSnapshots.Part first = snapshots.beginAtLevelFour(table.freeze(), new SnapshotOrigin("cluster", "n1"));
-
-        assertThat(node.directory.convertedSnapshotFile()).doesNotExist();
-        assertThat(snapshots.read(7, first.content().length)).isNull();
-        Path copy = Files.write(temporary.resolve("copy"), first.content());
-        Files.write(
-                copy,
-                Objects.requireNonNull(snapshots.readAtLevelFour(7, first.content().length))
-                        .content(),
-                StandardOpenOption.APPEND);
-        assertThat(new OffsetSnapshotLoader().load(copy).summary().formatLevel())
-                .isEqualTo(FormatLevel.HISTORY);
-        assertThat(snapshots.count()).isZero();
-    }
-
-    @Test
-    void anOlderClientReadsTheSnapshotItselfIfNoneWasConverted() throws Exception {
-        takeLarge();
-        OpenSnapshots.Part first = snapshots.begin();
-
-        assertThat(snapshots.readAtLevelFour(first.revision(), first.content().length))
-                .isNotNull();
-    }
-
-    @Test
     void aCopyIsWholeThoughNewerSnapshotsReplaceIt() throws Exception {
         takeLarge();
         OpenSnapshots.Part first = snapshots.begin();

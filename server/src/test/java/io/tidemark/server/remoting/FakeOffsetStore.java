@@ -400,12 +400,12 @@ public final class FakeOffsetStore implements NodeStore, AutoCloseable {
     }
 
     @Override
-    public void beginCopy(boolean levelFour, SnapshotPartListener listener) {
-        continueCopy(index, 0, levelFour, listener);
+    public void beginCopy( SnapshotPartListener listener) {
+        continueCopy(index, 0,  listener);
     }
 
     @Override
-    public void continueCopy(long revision, long from, boolean levelFour, SnapshotPartListener listener) {
+    public void continueCopy(long revision, long from,  SnapshotPartListener listener) {
         ask(() -> {
             StoreFailure why = failure;
             if (why != null) {

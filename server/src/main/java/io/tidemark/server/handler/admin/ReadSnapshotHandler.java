@@ -1,5 +1,6 @@
 package io.tidemark.server.handler.admin;
 
+import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.FieldName;
@@ -39,14 +40,18 @@ public final class ReadSnapshotHandler implements RequestHandler {
             exchange.succeed(AnswerHeader.success(header.revision()).toFields());
             return;
         }
+        if (header.formatLevelMax() < FormatLevel.NEWEST) {
+            exchange.fail(ErrorKind.REFUSED, "formatLevelMax=" + header.formatLevelMax() + ", but a backup has format level "
+                    + FormatLevel.NEWEST + "; take it with the command or client of the nodes' release");
+            return;
+        }
         if (!permits.admit(exchange)) {
             return;
         }
-        boolean levelFour = header.formatLevelMax() < FormatLevel.LINEAGE;
         if (header.revision() == ReadSnapshotRequestHeader.NEW) {
-            store.beginCopy(levelFour, new Responder(exchange));
+            store.beginCopy( new Responder(exchange));
         } else {
-            store.continueCopy(header.revision(), header.from(), levelFour, new Responder(exchange));
+            store.continueCopy(header.revision(), header.from(),  new Responder(exchange));
         }
     }
 

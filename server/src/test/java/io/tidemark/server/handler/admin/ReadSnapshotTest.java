@@ -28,8 +28,11 @@ class ReadSnapshotTest {
             assertThat(first.body()).asString(US_ASCII).isEqualTo("offs");
             assertThat(SnapshotPartHeader.from(first.extFields())).isEqualTo(new SnapshotPartHeader(1, 7));
             RemotingCommand last =
-                    client.call(served.request(READ_SNAPSHOT, new ReadSnapshotRequestHeader(1, 4).toFields()));
+                    client.call(served.request(READ_SNAPSHOT, new ReadSnapshotRequestHeader(1, 4, 5).toFields()));
             assertThat(last.body()).asString(US_ASCII).isEqualTo("ets");
+
+            assertThat(client.call(served.request(READ_SNAPSHOT, ExtFields.of("formatLevelMax", "4"))).remark())
+                    .contains("formatLevelMax=4", "format level 5");
 
             served.store.failWith(new StoreFailure(FailureKind.REFUSED, "begin with a new one"));
             RemotingCommand rejected = client.call(served.request(READ_SNAPSHOT, ExtFields.EMPTY));
