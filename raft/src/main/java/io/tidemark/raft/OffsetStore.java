@@ -69,7 +69,7 @@ public interface OffsetStore {
     void readAll(ReadConsistency consistency, TableListener listener);
 
     /**
-     * Reads a broker's claim. The read is linearizable, and is rejected below format level 3.
+     * Reads a broker's claim. The read is linearizable.
      *
      * @param broker the broker's name in the table; "" for the default broker
      * @param listener can also get the remainder of a {@linkplain Claim#isForgotten forgotten} claim
@@ -77,16 +77,14 @@ public interface OffsetStore {
     void readClaim(String broker, ReadListener<Optional<Claim>> listener);
 
     /**
-     * Reads one row, as a replacing row; the result has no rows if the row does not exist. The read is linearizable,
-     * and is rejected below format level 3.
+     * Reads one row, as a replacing row; the result has no rows if the row does not exist. The read is linearizable.
      *
      * @param row a valid {@linkplain io.tidemark.core.offset.RowKey row key}
      */
     void readRow(String row, ReadListener<BrokerRows> listener);
 
     /**
-     * Reads a broker's unseen changes with a revision above {@code since}. The read is linearizable, and is rejected
-     * below format level 3. If there is no such change, waits for one for up to {@code wait}, without a thread. The
+     * Reads a broker's unseen changes with a revision above {@code since}. The read is linearizable. If there is no such change, waits for one for up to {@code wait}, without a thread. The
      * wait also ends when this node loses its leader.
      */
     Watch watch(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener);
@@ -107,8 +105,7 @@ public interface OffsetStore {
     Watch watchGroup(String group, long since, Duration wait, ReadListener<GroupChanges> listener);
 
     /**
-     * Reads a small part of the table, such as a bookmark's description. The read is linearizable, and is rejected below
-     * format level 4.
+     * Reads a small part of the table, such as a bookmark's description. The read is linearizable.
      *
      * @param reader runs under the table's lock, and must not return null
      */

@@ -62,7 +62,6 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     private final OffsetCommitBatcher batcher;
     private final ReadIndexGate reads;
     private final NodeSnapshots snapshots;
-    private final FormatGate formatGate;
     private final BrokerPace pace;
 
     private final TakeOverRead.Store takeOvers = new TakeOverRead.Store() {
@@ -83,7 +82,6 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         this.batcher = parts.batcher;
         this.reads = parts.reads;
         this.snapshots = parts.snapshots;
-        this.formatGate = new FormatGate(table);
         this.pace = new BrokerPace(
                 () -> BrokerPace.activeBrokers(table), batcher::waitingNanos, batcher::spaceRounds, System::nanoTime);
     }
@@ -125,11 +123,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void commit(OffsetCommit commit, CommitListener listener) {
-        StoreFailure rejection = formatGate.rejection(commit.positions(), Position::key);
-        if (rejection != null) {
-            listener.failed(rejection);
-            return;
-        }
+        
         if (parts.leadership.view().isLeader() && parts.diskSpace.logDiskLow()) {
             listener.failed(parts.logDiskFull);
             return;
@@ -190,13 +184,8 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     @Override
-    public void change(TableChange requested, ChangeListener listener) {
-        TableChange change = requested.atLevel(table.summary().formatLevel());
-        StoreFailure rejection = formatGate.rejection(change.command());
-        if (rejection != null) {
-            listener.failed(rejection);
-            return;
-        }
+    public void change(TableChange change, ChangeListener listener) {
+        
         change(change, listener, batcher.deadlineFromNow());
     }
 
@@ -240,12 +229,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void query(OffsetQuery query, QueryListener listener) {
-        // Reject the query too: "not found" would start a consumer at the end of a queue for which it can never commit.
-        StoreFailure rejection = formatGate.rejection(query.keys(), Function.identity());
-        if (rejection != null) {
-            listener.failed(rejection);
-            return;
-        }
+        
         long deadlineNanos = reads.deadlineFromNow();
         PendingRead read = query.takeOver()
                 ? new TakeOverRead(query, listener, deadlineNanos, takeOvers)
@@ -261,7 +245,6 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     @Override
     public void readClaim(String broker, ReadListener<Optional<Claim>> listener) {
         reads.submit(new SmallRead<>(
-                FormatLevel.CLAIMS,
                 view -> Optional.ofNullable(view.claimOrRemainder(broker)),
                 listener,
                 reads.deadlineFromNow()));
@@ -269,7 +252,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void readRow(String row, ReadListener<BrokerRows> listener) {
-        reads.submit(new SmallRead<>(FormatLevel.CLAIMS, view -> view.row(row), listener, reads.deadlineFromNow()));
+        reads.submit(new SmallRead<>(view -> view.row(row), listener, reads.deadlineFromNow()));
     }
 
     @Override
@@ -297,7 +280,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public <T> void read(Function<OffsetView, T> reader, ReadListener<T> listener) {
-        reads.submit(new SmallRead<>(FormatLevel.HISTORY, reader, listener, reads.deadlineFromNow()));
+        reads.submit(new SmallRead<>(reader, listener, reads.deadlineFromNow()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.raft;
 
+import io.tidemark.core.version.BuildVersion;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -182,7 +183,7 @@ final class StoreAssembly {
         groupWatches = resources.add(new Watches(table, PARKED_GROUP_WATCHES_MAX));
         feedWatches = resources.add(new Watches(table, PARKED_WATCHES_MAX));
         channels =
-                new PeerChannels(rpc, groupId, members::addresses, peers::hasChannels, executor("tidemark-channels"));
+                new PeerChannels(rpc, groupId, members::addresses,  executor("tidemark-channels"));
         reads = new ReadIndexGate(
                 ReadIndexGate.Asker.of(localMember.node()),
                 table,
@@ -202,7 +203,7 @@ final class StoreAssembly {
                 handovers,
                 peers.clock()::nowMillis,
                 new FormatCompatibility(
-                        identity.initialFormatLevel(), () -> table.summary().formatLevel()),
+                        identity.initialFormatLevel()),
                 Duration.ofMillis(settings.electionTimeoutMillis() + settings.electionJitterMillis()));
         snapshots = resources.add(new NodeSnapshots(
                 settings,
@@ -224,7 +225,7 @@ final class StoreAssembly {
                 identity.clusterId(),
                 table,
                 listener -> reads.submit(
-                        new SmallRead<>(FormatLevel.HISTORY, OffsetView::summary, listener, reads.deadlineFromNow())),
+                        new SmallRead<>( OffsetView::summary, listener, reads.deadlineFromNow())),
                 channels,
                 peers.clock()::nowMillis,
                 host.troubles())));
@@ -273,7 +274,8 @@ final class StoreAssembly {
 
     /** Loads the stored state, joins the Raft group and starts the background work. */
     void start() throws StoreStartException {
-        diskSpace.start();
+        peers.requireSupported(IdentitySettings.of(settings).peers().values());
+ diskSpace.start();
         rpc.watchSite(groupId, () -> BrokerPace.isLargeSite(table));
         ElectionTimerWatch electionTimer = new ElectionTimerWatch(members, leadership);
         leadership.watch(this::leadershipChanged);
@@ -370,7 +372,9 @@ final class StoreAssembly {
                                         .filter(rpc::isUnreachable)
                                         .toList(),
                                 handovers.report())
-                        .withLastAddress(
+                        .withLogUnwritable(diskSpace.logDiskLow() || host.troubles().isReported(LogStallWatch.TROUBLE))
+.withVersion(BuildVersion.CURRENT)
+.withLastAddress(
                                 addressRecord.last().map(Object::toString).orElse(""))));
     }
 
@@ -404,6 +408,7 @@ final class StoreAssembly {
     private List<String> warnings() {
         List<String> lines = new ArrayList<>(host.troubles().lines());
         peers.clock().warning().ifPresent(lines::add);
+peers.releaseWarning().ifPresent(lines::add);
         if (diskSpace.logDiskLow()) {
             lines.add(logDiskFull.remark());
         } else if (diskSpace.logDiskFilling()) {

@@ -117,7 +117,7 @@ public final class TableChange {
         return new TableChange(new ReleaseOffsets(0, keys), keys.size());
     }
 
-    /** Raises the cluster's format level; only {@code ClusterUpgrade} may propose this. */
+    /** Raises the cluster's format level. A level that is not higher changes nothing. */
     public static TableChange raiseFormatLevel(int level) {
         return new TableChange(new RaiseFormatLevel(0, level), 1);
     }
@@ -205,14 +205,6 @@ public final class TableChange {
     /** Returns this change with its author, which makes it an event of the history. */
     public TableChange by(Author author) {
         return new TableChange(new Authored(author, command), weight);
-    }
-
-    /** Returns this change without the parts that a format level cannot store: an author, or a write's parts of level 5. */
-    public TableChange atLevel(int formatLevel) {
-        if (formatLevel < FormatLevel.LINEAGE && command.unwrapped() instanceof WriteBrokerOffsets write) {
-            return new TableChange(new WriteBrokerOffsets(0, write.write().atLevelFour()), weight, mayWait);
-        }
-        return formatLevel < FormatLevel.HISTORY ? new TableChange(command.unwrapped(), weight) : this;
     }
 
     /** Returns the change as a command whose timestamp is not set yet. */

@@ -218,14 +218,14 @@ final class NodeProcess {
 
     /**
      * Starts serving from the open store. Writes and linearizable reads are enabled once brokerName is known to match
-     * the stored data; on a mismatch the node exits.
+     * the stored data, and that data has the newest format level. On a mismatch the node exits.
      */
     private void startServing(OpenStore open, StartingStore store, String brokerName) throws InterruptedException {
         BrokerNameCheck check = new BrokerNameCheck(brokerName, open.store(), ending);
-        try {
-            check.checkLoaded();
-            store.opened(open.store(), check::whyNotYet);
-            if (check.checkCommitted()) {
+        FormatRaise raise = new FormatRaise(open.store(), ending);
+ try { check.checkLoaded();
+            store.opened(open.store(), () -> raise.isRaised() ? check.whyNotYet() : raise.whyNotYet());
+            if (check.checkCommitted() && raise.await()) {
                 store.checked(open.history());
             }
         } catch (SettingsException e) {

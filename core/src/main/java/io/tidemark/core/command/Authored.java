@@ -30,11 +30,6 @@ public record Authored(Author author, Command command) implements Command, Decid
     }
 
     @Override
-    public int formatLevel() {
-        return Math.max(FormatLevel.HISTORY, command.formatLevel());
-    }
-
-    @Override
     public Command unwrapped() {
         return command;
     }

@@ -19,8 +19,4 @@ public sealed interface BrokerCommand extends Command, Decided
         return BrokerRows.none(broker());
     }
 
-    @Override
-    default int formatLevel() {
-        return FormatLevel.CLAIMS;
-    }
 }

@@ -29,11 +29,6 @@ public record ClaimGroup(long timeMillis, String group, String scope, long previ
     }
 
     @Override
-    public int formatLevel() {
-        return FormatLevel.HISTORY;
-    }
-
-    @Override
     public @Nullable Rejection rejection(OffsetView table) {
         GroupClaim current = table.groupClaim(group, scope);
         if (isRepeated(current)) {

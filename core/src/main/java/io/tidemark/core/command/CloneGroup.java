@@ -33,11 +33,6 @@ public record CloneGroup(long timeMillis, RowSelection source, String destinatio
     }
 
     @Override
-    public int formatLevel() {
-        return Math.max(FormatLevel.ofNames(source.topic(), source.group()), FormatLevel.ofNames("", destination));
-    }
-
-    @Override
     public void applyTo(OffsetEditor editor) {
         editor.copy(source, destination);
     }

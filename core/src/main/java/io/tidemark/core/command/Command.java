@@ -30,9 +30,6 @@ public sealed interface Command
     /** Returns a copy of this command with the given timestamp. */
     Command at(long timeMillis);
 
-    /** Returns the lowest {@link FormatLevel} at which every member can read this command. */
-    int formatLevel();
-
     /** Applies the change. Commands are validated on construction, so this method never encounters invalid content. */
     void applyTo(OffsetEditor editor);
 

@@ -49,11 +49,6 @@ public final class CommitOffsets implements Command {
     }
 
     @Override
-    public int formatLevel() {
-        return Arrays.stream(rows).mapToInt(FormatLevel::ofRow).max().orElseThrow();
-    }
-
-    @Override
     public void applyTo(OffsetEditor editor) {
         forEach(editor::put);
     }

@@ -48,11 +48,6 @@ public record ConditionalCommit(
         return new ConditionalCommit(otherMillis, positions, fence);
     }
 
-    @Override
-    public int formatLevel() {
-        return FormatLevel.HISTORY;
-    }
-
     /** Returns the number of positions that the command would add to a table. */
     public long newPositions(OffsetView table) {
         return positions.stream()

@@ -30,11 +30,6 @@ public record CreateBookmark(long timeMillis, String name, String group) impleme
         return new CreateBookmark(otherMillis, name, group);
     }
 
-    @Override
-    public int formatLevel() {
-        return FormatLevel.HISTORY;
-    }
-
     /** Returns the estimated heap usage of the rows that the bookmark would keep, in bytes. Can scan all rows. */
     public long heapBytes(OffsetView table) {
         return group.isEmpty()

@@ -30,11 +30,6 @@ public record DeleteBookmark(long timeMillis, String name, String group) impleme
     }
 
     @Override
-    public int formatLevel() {
-        return FormatLevel.HISTORY;
-    }
-
-    @Override
     public @Nullable Rejection rejection(OffsetView table) {
         Bookmark bookmark = table.bookmark(name);
         return bookmark != null && bookmark.group().equals(group)

@@ -21,11 +21,6 @@ public record DeleteOffsets(long timeMillis, RowSelection rows) implements Comma
     }
 
     @Override
-    public int formatLevel() {
-        return FormatLevel.ofNames(rows.topic(), rows.group());
-    }
-
-    @Override
     public void applyTo(OffsetEditor editor) {
         editor.remove(rows);
     }

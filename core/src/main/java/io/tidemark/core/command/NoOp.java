@@ -16,11 +16,6 @@ public record NoOp(long timeMillis) implements Command {
     }
 
     @Override
-    public int formatLevel() {
-        return FormatLevel.OLDEST;
-    }
-
-    @Override
     public void applyTo(OffsetEditor editor) {
         // The command only occupies a log index.
     }

@@ -35,11 +35,6 @@ public record NoteBroker(String broker, Notice notice, boolean informational) im
     }
 
     @Override
-    public int formatLevel() {
-        return FormatLevel.LINEAGE;
-    }
-
-    @Override
     public @Nullable Rejection rejection(OffsetView table) {
         return null;
     }

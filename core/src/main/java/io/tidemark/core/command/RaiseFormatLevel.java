@@ -4,9 +4,8 @@ import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 
 /**
- * Raises the cluster's {@link FormatLevel}. A leader proposes it only when every member has reported that it supports
- * the level. A build that does not support the level cannot decode this command. A node that runs such a build
- * therefore stops here and applies no later entry.
+ * Raises the cluster's {@link FormatLevel}. A build that does not support the level cannot decode this command.
+ * A node that runs such a build therefore stops here and applies no later entry.
  *
  * @param formatLevel the new level
  */

@@ -23,11 +23,6 @@ public record ReleaseGroupClaim(long timeMillis, String group, String scope, lon
     }
 
     @Override
-    public int formatLevel() {
-        return FormatLevel.HISTORY;
-    }
-
-    @Override
     public @Nullable Rejection rejection(OffsetView table) {
         GroupClaim current = table.groupClaim(group, scope);
         return current == null || current.token() == token

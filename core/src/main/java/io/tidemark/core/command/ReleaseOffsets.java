@@ -27,11 +27,6 @@ public record ReleaseOffsets(long timeMillis, List<PositionKey> keys) implements
     }
 
     @Override
-    public int formatLevel() {
-        return keys.stream().mapToInt(key -> FormatLevel.ofRow(key.row())).max().orElseThrow();
-    }
-
-    @Override
     public void applyTo(OffsetEditor editor) {
         for (PositionKey key : keys) {
             editor.release(key.row(), key.queueId());

@@ -22,11 +22,6 @@ public record ResetOffsets(CommitOffsets positions) implements Command {
     }
 
     @Override
-    public int formatLevel() {
-        return positions.formatLevel();
-    }
-
-    @Override
     public void applyTo(OffsetEditor editor) {
         positions.forEach(editor::putHeld);
     }

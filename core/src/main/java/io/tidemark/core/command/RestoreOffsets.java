@@ -63,11 +63,6 @@ public final class RestoreOffsets implements Command {
     }
 
     @Override
-    public int formatLevel() {
-        return FormatLevel.HISTORY;
-    }
-
-    @Override
     public void applyTo(OffsetEditor editor) {
         // Removals come first: their unseen change of the whole row would supersede those of the row's positions.
         editor.removePositions(offsets.entrySet().stream()

@@ -46,8 +46,8 @@ public record WriteBrokerOffsets(
         return write.rows();
     }
 
-    @Override
-    public int formatLevel() {
+    /** Returns the lowest {@link FormatLevel} that can store this write, which decides its type in the log. */
+    int formatLevel() {
         return previous == null ? write.formatLevel() : FormatLevel.LINEAGE;
     }
 

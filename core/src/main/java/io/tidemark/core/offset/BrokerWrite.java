@@ -60,8 +60,4 @@ public record BrokerWrite(
         return hasLineage() || observing ? FormatLevel.LINEAGE : FormatLevel.CLAIMS;
     }
 
-    /** Returns this write without the fields that need format level 5. */
-    public BrokerWrite atLevelFour() {
-        return new BrokerWrite(token, sequence, seen, logPosition, mark, skipped, rows);
-    }
 }

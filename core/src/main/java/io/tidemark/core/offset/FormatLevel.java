@@ -1,9 +1,9 @@
 package io.tidemark.core.offset;
 
 /**
- * The format levels. A level restricts what a cluster writes to its log and snapshots, so that every member can read
- * them. A cluster's level is replicated state and never decreases. {@code docs/reference/format-levels.md} lists what
- * each level adds.
+ * The format levels. A level says which kinds of data a log and a snapshot may hold. A cluster's level is replicated
+ * state and never decreases. A node reads every level, and serves only the newest.
+ * {@code docs/reference/format-levels.md} lists what each level adds.
  */
 public final class FormatLevel {
 
@@ -34,8 +34,13 @@ public final class FormatLevel {
     private FormatLevel() {}
 
     /** Returns the lowest level that can store a valid {@linkplain RowKey row key}. */
-    public static int ofRow(String row) {
-        return ofNames(RowKey.topic(row), RowKey.group(row));
+    static int ofRow(String row) {
+        String topic = RowKey.topic(row);
+        boolean extended = topic.length() > OLDEST_TOPIC_LENGTH_MAX
+                || RowKey.group(row).length() > OLDEST_GROUP_LENGTH_MAX
+                || topic.indexOf('.') >= 0
+                || topic.indexOf('+') >= 0;
+        return extended ? EXTENDED_NAMES : OLDEST;
     }
 
     /** Returns whether these bytes are a valid {@code topic@group} that every level can store. */
@@ -48,15 +53,6 @@ public final class FormatLevel {
                 && groupLength <= OLDEST_GROUP_LENGTH_MAX
                 && text[topicLength] == '@'
                 && NameRules.plainEnd(text, topicLength + 1, length) == length;
-    }
-
-    /** Returns the lowest level that can store the given topic and group. Each name must be valid or empty. */
-    public static int ofNames(String topic, String group) {
-        boolean extended = topic.length() > OLDEST_TOPIC_LENGTH_MAX
-                || group.length() > OLDEST_GROUP_LENGTH_MAX
-                || topic.indexOf('.') >= 0
-                || topic.indexOf('+') >= 0;
-        return extended ? EXTENDED_NAMES : OLDEST;
     }
 
     /**

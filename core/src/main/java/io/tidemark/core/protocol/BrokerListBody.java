@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The JSON body of a successful response to {@link RequestCode#LIST_BROKERS}: the brokers that have a claim. Decoders
  * skip unknown members.
  *
- * @param supported whether the cluster's format level allows claims
+ * @param supported false only from a node of 0.8.0 below format level 3
  * @param brokers the brokers, sorted by name
  */
 public record BrokerListBody(boolean supported, List<Broker> brokers) {

@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Words the warnings on which programs act, and recognizes them in a node's status. A released status has only a line of text for
- * each warning, so these lines carry a code: {@code (code=log-full)}.
+ * Words the warnings on which programs act, and recognizes them in a node's status. The protocol gives each warning as a line of
+ * text, and documents the code in it: {@code (code=log-full)}. No decision of a node depends on a warning.
  */
 public final class NodeWarnings {
 
@@ -19,7 +19,7 @@ public final class NodeWarnings {
     private static final Pattern CODE = Pattern.compile("\\(code=([a-z-]+)(?: nodes=([^ )]+))?\\)");
 
     /** A warning's code, and the nodes that it is about. */
-    record Code(String name, List<String> nodes) {}
+    private record Code(String name, List<String> nodes) {}
 
     private NodeWarnings() {}
 
@@ -62,7 +62,7 @@ public final class NodeWarnings {
                         code.group(2) == null
                                 ? List.of()
                                 : List.of(code.group(2).split(",", -1)))
-                : OlderNotes.codeOfWarning(warning);
+                : new Code("", List.of());
     }
 
     /** Whether a node with this warning waits for {@code cluster form}. */
@@ -83,11 +83,6 @@ public final class NodeWarnings {
     /** Whether a node with these warnings stores no entries, and so counts for no majority. */
     public static boolean isLogStalled(List<String> warnings) {
         return warnings.stream().anyMatch(warning -> codeOf(warning).name().equals(LOG_STALLED));
-    }
-
-    /** Whether the log of a node with these warnings is neither full nor stalled. */
-    public static boolean isLogWritable(List<String> warnings) {
-        return !isLogDiskFull(warnings) && !isLogStalled(warnings);
     }
 
     /** Returns the members that these warnings of a leader name as stalled. */

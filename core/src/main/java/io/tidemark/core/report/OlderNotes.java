@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the facts that earlier jars and nodes gave only in a sentence. Those sentences can no longer change. Today's texts have codes
+ * Reads the facts that earlier jars and nodes stored in the history only as a sentence. Those sentences can no longer change. Today's texts have codes
  * and fields instead, so no other class matches a sentence.
  */
 final class OlderNotes {
@@ -23,30 +23,7 @@ final class OlderNotes {
     /** Jars up to 0.7.0. */
     private static final String RESET_LOST = "reset lost";
 
-    /** Nodes up to 0.7.0. */
-    private static final Map<String, Pattern> WARNINGS = Map.of(
-            NodeWarnings.LOG_FULL, Pattern.compile("the log's disk has less than logFreeBytesMin="),
-            NodeWarnings.LOG_STALLED, Pattern.compile("a write to the log is stalled"),
-            NodeWarnings.FOLLOWERS_STALLED, Pattern.compile("followers \\[(.*?)] "),
-            NodeWarnings.NO_CLUSTER, Pattern.compile("waiting: .*cluster form"),
-            NodeWarnings.SPLIT, Pattern.compile("the cluster is split"));
-
     private OlderNotes() {}
-
-    /** Returns the code that this release would give a node's warning. Its name is "" if there is none. */
-    static NodeWarnings.Code codeOfWarning(String warning) {
-        for (Map.Entry<String, Pattern> known : WARNINGS.entrySet()) {
-            Matcher words = known.getValue().matcher(warning);
-            if (words.lookingAt()) {
-                return new NodeWarnings.Code(
-                        known.getKey(),
-                        words.groupCount() == 0
-                                ? List.of()
-                                : List.of(words.group(1).split(", ", -1)));
-            }
-        }
-        return new NodeWarnings.Code("", List.of());
-    }
 
     /** Returns the note as this release would record it. */
     static BrokerNote complete(BrokerNote note) {

@@ -30,16 +30,11 @@ class BrokerCodecTest {
         return EntryBytes.withChecksum(EntryBytes.ofHex("544d 01" + type + "0000018bcfe5687b" + body));
     }
 
-    private static void assertEncodedAs(Command command, String type, String body) throws CommandFormatException {
-        assertEncodedAs(command, 3, type, body);
-    }
-
-    private static void assertEncodedAs(Command command, int level, String type, String body)
+    private static void assertEncodedAs(Command command,  String type, String body)
             throws CommandFormatException {
         byte[] entry = entry(type, body);
         assertThat(CommandCodec.encode(command)).isEqualTo(entry);
         assertThat(CommandCodec.decode(entry)).usingRecursiveComparison().isEqualTo(command);
-        assertThat(command.formatLevel()).isEqualTo(level);
     }
 
     @Test
@@ -62,27 +57,23 @@ class BrokerCodecTest {
     void commandsOfLevel5HaveTheirDocumentedBytes() throws CommandFormatException {
         assertEncodedAs(
                 new WriteBrokerOffsets(TIME, new BrokerWrite(1, 2, 3, 4, 5, 6, ROWS, "a b", false)),
-                5,
                 "13",
                 "01 02 03 04 01 05 06 00 03612062" + ROWS_HEX);
         assertEncodedAs(
                 new WriteBrokerOffsets(TIME, new BrokerWrite(1, 2, 3, 4, 5, 6, ROWS, "", true)),
-                5,
                 "13",
                 "01 02 03 04 01 05 06 01 00" + ROWS_HEX);
         BrokerRows previous =
                 new BrokerRows.Builder("b").row("u@g", false).put(1, 9).build();
         assertEncodedAs(
                 new WriteBrokerOffsets(0, new BrokerWrite(1, 2, 3, 4, 5, 6, ROWS), previous).at(TIME),
-                5,
                 "15",
                 "01 02 03 04 01 05 06 00 00" + ROWS_HEX + " 0162 01 01 03754067 00 01 01 09");
         NoteBroker note = new NoteBroker("b", new Notice("a-z", "x y", TIME));
-        assertEncodedAs(note, 5, "14", "0162 03612d7a 03782079 00");
-        assertEncodedAs(new NoteBroker("b", note.notice(), true).at(TIME), 5, "14", "0162 03612d7a 03782079 01");
+        assertEncodedAs(note, "14", "0162 03612d7a 03782079 00");
+        assertEncodedAs(new NoteBroker("b", note.notice(), true).at(TIME), "14", "0162 03612d7a 03782079 01");
         assertEncodedAs(
                 new Authored(new Author(ChangeKind.CLAIM, "", "", "", 0, 0), note),
-                5,
                 "0c",
                 "07 00 00 00 00 00 14 0162 03612d7a 03782079 00");
     }

@@ -144,26 +144,6 @@ class ChangeCodecTest {
     }
 
     @Test
-    void everyNameInACommandCountsForItsFormatLevel() {
-        String longGroup = "g".repeat(121);
-        CommitOffsets mixed = new CommitOffsets.Builder()
-                .put("T@G", 0, 5)
-                .put("T@" + longGroup, 0, 5)
-                .build(TIME);
-
-        assertThat(List.of(
-                        mixed,
-                        new ResetOffsets(mixed),
-                        new ReleaseOffsets(TIME, List.of(new PositionKey("T@G", 0), new PositionKey("T.x@G", 0))),
-                        new DeleteOffsets(TIME, new RowSelection("T.x", "", "")),
-                        new CloneGroup(TIME, new RowSelection("", longGroup, ""), "H"),
-                        new CloneGroup(TIME, new RowSelection("", "G", ""), longGroup)))
-                .allSatisfy(command -> assertThat(command.formatLevel()).isEqualTo(2));
-        assertThat(entries().map(Entry::command).filter(command -> !(command instanceof RaiseFormatLevel)))
-                .allSatisfy(command -> assertThat(command.formatLevel()).isEqualTo(1));
-    }
-
-    @Test
     void aCommandHasATime() {
         assertThatThrownBy(() -> new DeleteOffsets(-1, new RowSelection("", "G", "")))
                 .hasMessage("timeMillis=-1, expected 0 or more");

@@ -27,7 +27,6 @@ class HistoryCodecTest {
         byte[] entry = entry(type, body);
         assertThat(CommandCodec.encode(command.at(TIME))).isEqualTo(entry);
         assertThat(CommandCodec.decode(entry)).usingRecursiveComparison().isEqualTo(command.at(TIME));
-        assertThat(command.formatLevel()).isEqualTo(4);
     }
 
     private static ConditionalPosition position(String row, int queueId, long condition) {

@@ -1,5 +1,6 @@
 package io.tidemark.raft.admin;
 
+import io.tidemark.core.version.Releases;
 import io.tidemark.raft.rpc.PeerStateReply;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -8,18 +9,14 @@ import java.util.function.IntSupplier;
  * Decides whether a node can replicate this cluster's log.
  *
  * @param initialLevel the format level at which the cluster started
- * @param currentLevel the cluster's format level
  */
-public record FormatCompatibility(int initialLevel, IntSupplier currentLevel) {
+public record FormatCompatibility(int initialLevel) {
 
     /** Returns why a node must not be added or promoted; empty if it may be. */
     Optional<AdminResult> rejection(String nodeId, PeerStateReply state) {
-        if (state.formatLevelMax() < currentLevel.getAsInt()) {
-            return Optional.of(
-                    AdminResult.rejected(
-                            "node=" + nodeId + " supports format levels up to " + state.formatLevelMax()
-                                    + ", but the cluster is at level " + currentLevel.getAsInt()
-                                    + "; install the release that the other nodes run, and start it with an empty data directory"));
+        if (!state.isSupported()) {
+            return Optional.of(AdminResult.rejected("node=" + nodeId + " runs a release of Tidemark before " + Releases.OLDEST_SUPPORTED
+                    + "; install the release that the other nodes run"));
         }
         // No log entry holds the initial level, so a node that did not record it when it joined would never reach it.
         if (state.formatLevel() < initialLevel) {

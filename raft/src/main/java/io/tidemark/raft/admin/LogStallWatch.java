@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogStallWatch implements AutoCloseable {
 
-    private static final String TROUBLE = "log-stall";
+    /** The subject of the warning. */
+    public static final String TROUBLE = "log-stall";
 
     /**
      * The number of intervals after which a write counts as stalled. Intervals are counted instead of timed, so that a

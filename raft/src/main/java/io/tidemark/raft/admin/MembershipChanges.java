@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  */
 final class MembershipChanges {
 
-    static final AdminResult IN_FLIGHT = AdminResult.askAgain(
+    private static final AdminResult IN_FLIGHT = AdminResult.askAgain(
             "a membership change is in progress; try again, or restart the leader if it does not finish");
 
     private final Members members;
@@ -266,7 +266,7 @@ final class MembershipChanges {
     }
 
     /** Whether a membership change is in progress. */
-    boolean isInFlight() {
+    private boolean isInFlight() {
         return group.isChanging() || members.committed(group.committedIndex()).isEmpty();
     }
 }

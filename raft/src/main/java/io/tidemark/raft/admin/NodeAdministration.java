@@ -1,5 +1,6 @@
 package io.tidemark.raft.admin;
 
+import io.tidemark.core.offset.FormatLevel;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.raft.AdminListener;
@@ -36,7 +37,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the leader's changes of membership, leadership and format level, one at a time, on a dedicated thread. */
+/** Runs the leader's changes of membership and leadership, one at a time, on a dedicated thread. */
 public final class NodeAdministration implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeAdministration.class);
@@ -46,7 +47,6 @@ public final class NodeAdministration implements AutoCloseable {
     private final Leadership leadership;
     private final MembershipChanges membership;
     private final LeadershipTransfer transfer;
-    private final ClusterUpgrade upgrade;
     private final AutomaticHandover automatic;
     private final AtomicBoolean transferPending = new AtomicBoolean();
 
@@ -56,12 +56,10 @@ public final class NodeAdministration implements AutoCloseable {
             Leadership leadership,
             MembershipChanges membership,
             LeadershipTransfer transfer,
-            ClusterUpgrade upgrade,
             AutomaticHandover automatic) {
         this.leadership = leadership;
         this.membership = membership;
         this.transfer = transfer;
-        this.upgrade = upgrade;
         this.automatic = automatic;
     }
 
@@ -96,16 +94,11 @@ public final class NodeAdministration implements AutoCloseable {
                 transfer::handOver,
                 formats,
                 () -> leadership.view().term());
-        ClusterUpgrade upgrade = new ClusterUpgrade(
-                members,
-                askPeer,
-                formats.currentLevel(),
-                (change, listener) -> batcher.submit(PendingChange.of(change, listener, batcher.deadlineFromNow())));
+        
         return new NodeAdministration(
                 leadership,
                 membership,
                 transfer,
-                upgrade,
                 new AutomaticHandover(members, group, transfer, askPeer, history));
     }
 
@@ -165,7 +158,7 @@ public final class NodeAdministration implements AutoCloseable {
         } else if (request instanceof RemoveMember remove) {
             return membership.remove(remove.nodeId());
         } else if (request instanceof UpgradeCluster) {
-            return membership.isInFlight() ? MembershipChanges.IN_FLIGHT : upgrade.upgrade();
+            return AdminResult.done("there is nothing to do: nodes raise the cluster to format level " + FormatLevel.NEWEST + " when they start");
         } else if (request instanceof ReplaceMember replace) {
             return membership.replace(replace.nodeId());
         } else if (request instanceof TransferLeadership move) {

@@ -28,8 +28,7 @@ record Succession(
     /** Returns the voters that are free of the cause, those first that have the best record. */
     List<PeerId> candidates(Sickness sickness) {
         return others.entrySet().stream()
-                .filter(voter -> NodeWarnings.isLogWritable(
-                                voter.getValue().troubles().lines().toList())
+                .filter(voter -> !voter.getValue().isLogUnwritable()
                         && sickness.isCuredBy(voter.getValue(), others.values(), voters))
                 .sorted(Comparator.comparing(
                                 (Map.Entry<PeerId, PeerStateReply> voter) -> hasJustStarted(voter.getValue()))

@@ -1,5 +1,5 @@
 /**
- * Changes to the members, the leader and the format level. The leader runs them one at a time on the administration
+ * Changes to the members and the leader. The leader runs them one at a time on the administration
  * thread. {@code MembershipChanges} adds, promotes, removes and replaces members, and {@code MemberMove}
  * changes their addresses. May use {@code write} and {@code
  * cluster}.

@@ -33,10 +33,10 @@ public final class ClusterClock {
         this.monotonicMillis = monotonicMillis;
     }
 
-    /** @param clockMillis what the member's clock showed; 0 from a release before 0.6.0 */
+    /** @param clockMillis what the member's clock showed */
     synchronized void heard(PeerId member, long clockMillis, long askedMillis, List<PeerId> members) {
         long roundTrip = monotonicMillis.getAsLong() - askedMillis;
-        if (clockMillis != 0 && roundTrip <= ROUND_TRIP_MILLIS_MAX) {
+        if ( roundTrip <= ROUND_TRIP_MILLIS_MAX) {
             leads.put(member, clockMillis - askedMillis - roundTrip / 2);
         }
         leads.keySet().retainAll(members);

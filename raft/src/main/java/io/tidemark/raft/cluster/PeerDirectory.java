@@ -1,5 +1,8 @@
 package io.tidemark.raft.cluster;
 
+import io.tidemark.raft.start.OldPeerException;
+import io.tidemark.core.version.Releases;
+import java.util.Collection;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
@@ -143,10 +146,26 @@ public final class PeerDirectory {
         return true;
     }
 
-    /** Returns whether a member has reported a build that accepts messages on channels. */
-    public boolean hasChannels(Endpoint member) {
-        Heard last = heard.get(new PeerId(member, 0));
-        return last != null && last.state().formatLevelMax() >= FormatLevel.HISTORY;
+    /**
+     * Fails if one of these nodes is connected, and runs a release beside which this build cannot run. A node that is down
+     * or silent now causes a {@link #releaseWarning} later.
+     */
+    public void requireSupported(Collection<Endpoint> nodes) throws OldPeerException {
+        for (Endpoint node : nodes) {
+            Optional<PeerStateReply> state = rpc.connected(node) ? ask(new PeerId(node, 0)) : Optional.empty();
+            if (state.isPresent() && !state.get().isSupported()) {
+                throw new OldPeerException(state.get().nodeId());
+            }
+        }
+    }
+
+    /** Returns the warning about a member that has last reported a release beside which this build cannot run. */
+    public Optional<String> releaseWarning() {
+        return members.peers().stream()
+                .map(heard::get)
+                .filter(last -> last != null && !last.state().isSupported())
+                .map(last -> Releases.nodeTooOld("node=" + last.state().nodeId()))
+                .findFirst();
     }
 
     /** Returns whether a member has last reported that its log is full or stalled, or that it cannot connect to this node. */
@@ -154,8 +173,7 @@ public final class PeerDirectory {
         Heard last = heard.get(member);
         return last != null
                 && (last.state().cannotReach(members.self())
-                        || !NodeWarnings.isLogWritable(
-                                last.state().troubles().lines().toList()));
+                        || last.state().isLogUnwritable());
     }
 
     /** Returns whether a majority of the voters has last reported that it cannot connect to this node. */

@@ -10,7 +10,7 @@ package io.tidemark.raft.history;
 public record HistoryStatus(State state, long bytes, long knownSinceMillis, int gaps) {
 
     public enum State {
-        /** History is turned off, or the cluster is below format level 4. */
+        /** History is turned off. */
         OFF,
         /** The store is not open: the node is starting, or the store has failed or lacks disk space. */
         UNAVAILABLE,

@@ -10,27 +10,21 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A read of a small part of the table, such as a claim. It checks the format level only after the ReadIndex, so a node that is catching
- * up does not reject the read by mistake.
- */
+/** A read of a small part of the table, such as a claim. */
 public final class SmallRead<T> implements PendingRead {
 
-    private final int formatLevel;
     private final Function<OffsetView, T> reader;
     private final ReadListener<T> listener;
     private final long deadlineNanos;
-    private TableSummary summary = TableSummary.EMPTY;
+    private long revision;
     private @Nullable T result;
 
     /**
      * Creates a read.
      *
-     * @param formatLevel the lowest {@link FormatLevel} at which the read is served
      * @param reader runs under the table's lock
      */
-    public SmallRead(int formatLevel, Function<OffsetView, T> reader, ReadListener<T> listener, long deadlineNanos) {
-        this.formatLevel = formatLevel;
+    public SmallRead( Function<OffsetView, T> reader, ReadListener<T> listener, long deadlineNanos) {
         this.reader = reader;
         this.listener = listener;
         this.deadlineNanos = deadlineNanos;
@@ -48,17 +42,14 @@ public final class SmallRead<T> implements PendingRead {
 
     @Override
     public void read(OffsetView view) {
-        summary = view.summary();
+        revision = view.summary().index();
         result = reader.apply(view);
     }
 
     @Override
     public void respond(OffsetTable table) {
-        if (summary.formatLevel() < formatLevel) {
-            listener.failed(StoreFailure.unsupported(formatLevel, summary.formatLevel()));
-        } else {
-            listener.completed(summary.index(), Objects.requireNonNull(result));
-        }
+        
+            listener.completed(revision, Objects.requireNonNull(result));
     }
 
     @Override

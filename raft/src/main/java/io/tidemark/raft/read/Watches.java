@@ -82,7 +82,7 @@ public final class Watches implements AutoCloseable {
     public Pending<BrokerChanges> ofBroker(
             String broker, long since, Duration wait, ReadListener<BrokerChanges> listener) {
         Query<BrokerChanges> query =
-                new Query<>(FormatLevel.CLAIMS, view -> view.changes(broker, since), BrokerChanges::isEmpty);
+                new Query<>(view -> view.changes(broker, since), BrokerChanges::isEmpty);
         return new Pending<>(broker, query, wait, listener);
     }
 
@@ -90,7 +90,7 @@ public final class Watches implements AutoCloseable {
     public Pending<BrokerUpdate> ofFeed(
             BrokerFeeds feeds, String broker, long since, Duration wait, ReadListener<BrokerUpdate> listener) {
         Query<BrokerUpdate> query =
-                new Query<>(FormatLevel.CLAIMS, view -> feeds.read(broker, since, view), BrokerUpdate::isEmpty);
+                new Query<>(view -> feeds.read(broker, since, view), BrokerUpdate::isEmpty);
         return new Pending<>(broker, query, wait, listener);
     }
 
@@ -98,7 +98,6 @@ public final class Watches implements AutoCloseable {
     public Pending<GroupChanges> ofGroup(
             GroupFeeds feeds, String group, long since, Duration wait, ReadListener<GroupChanges> listener) {
         Query<GroupChanges> query = new Query<>(
-                FormatLevel.OLDEST,
                 view -> feeds.changes(group, since, view.summary().index()),
                 changes -> since >= 0 && changes.isEmpty());
         return new Pending<>(group, query, wait, listener);
@@ -212,7 +211,7 @@ public final class Watches implements AutoCloseable {
                     listener.failed(failure);
                 }
             };
-            return new SmallRead<>(query.formatLevel(), OffsetView::summary, start, deadlineNanos);
+            return new SmallRead<>( OffsetView::summary, start, deadlineNanos);
         }
 
         @Override
@@ -295,7 +294,7 @@ public final class Watches implements AutoCloseable {
     }
 
     /** What a watch reads under the table's lock, and whether a result means that the watch goes on waiting. */
-    private record Query<T>(int formatLevel, Function<OffsetView, T> reader, Predicate<T> isNothing) {}
+    private record Query<T>( Function<OffsetView, T> reader, Predicate<T> isNothing) {}
 
     private record Result<T>(long revision, T changes) {}
 }

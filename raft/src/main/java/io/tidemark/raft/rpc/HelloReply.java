@@ -30,10 +30,10 @@ public final class HelloReply {
     private String learners = "";
     private String known = "";
 
-    /** The first release does not send this field. */
+    
     private int formatLevel = FormatLevel.OLDEST;
 
-    /** The first release does not send this field. */
+    
     private boolean formRequested;
 
     /** For {@link MessageSerializer}. */

@@ -21,27 +21,23 @@ public final class PeerChannels implements PeerMessages {
     private final RaftRpc rpc;
     private final String groupId;
     private final Supplier<List<Endpoint>> members;
-    private final Predicate<Endpoint> hasChannels;
     private final Map<String, Function<byte[], CompletableFuture<byte[]>>> handlers = new ConcurrentHashMap<>();
 
     /**
      * Creates the channels and starts to serve them.
      *
      * @param members supplies the addresses of the current members; may include this node
-     * @param hasChannels whether a member is known to run a build with channels. An older build would log an error for
-     *     each message
+     
      * @param executor runs the handlers
      */
     public PeerChannels(
             RaftRpc rpc,
             String groupId,
             Supplier<List<Endpoint>> members,
-            Predicate<Endpoint> hasChannels,
             Executor executor) {
         this.rpc = rpc;
         this.groupId = groupId;
         this.members = members;
-        this.hasChannels = hasChannels;
         rpc.serve(ChannelRequest.class, ChannelReply.class, executor, this::handle);
     }
 
@@ -87,9 +83,7 @@ public final class PeerChannels implements PeerMessages {
         if (!rpc.connected(to)) {
             return failed(member, channel, "the node is not connected");
         }
-        if (!hasChannels.test(to)) {
-            return failed(member, channel, "the node is not known to support channels");
-        }
+        
         return rpc.send(to, message, ChannelReply.class, timeout)
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenCompose(reply -> reply.failure().isEmpty()

@@ -44,16 +44,11 @@ final class PeerFrameCheck extends ByteToMessageDecoder {
 
     private final LongSupplier nanoTime;
 
-    /** Whether the connection may still turn out to be of an older node, whose frames have no checksum. */
-    private boolean mayBeOlder;
-
     private boolean incomplete;
     private long incompleteSinceNanos;
     private boolean rejected;
 
-    /** @param accepted whether the other node opened the connection, and thus chose its protocol */
-    PeerFrameCheck(boolean accepted, LongSupplier nanoTime) {
-        this.mayBeOlder = accepted;
+    PeerFrameCheck( LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
@@ -67,11 +62,7 @@ final class PeerFrameCheck extends ByteToMessageDecoder {
             return;
         }
         ByteBuf frame = in.slice();
-        if (mayBeOlder && isUnchecked(frame)) {
-            context.pipeline().remove(this); // passes the bytes on
-            return;
-        }
-        mayBeOlder = false;
+        
         try {
             int length = checkedLength(frame);
             if (length > 0) {
@@ -90,11 +81,6 @@ final class PeerFrameCheck extends ByteToMessageDecoder {
                     context.channel().remoteAddress(),
                     e.getMessage());
         }
-    }
-
-    private static boolean isUnchecked(ByteBuf frame) {
-        return frame.getByte(0) == RpcProtocol.PROTOCOL_CODE
-                || frame.getByte(VERSION_AT) == RpcProtocolV2.PROTOCOL_VERSION_1;
     }
 
     /** Returns the length of the frame, or 0 if it is incomplete. */

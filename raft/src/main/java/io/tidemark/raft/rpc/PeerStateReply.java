@@ -1,5 +1,6 @@
 package io.tidemark.raft.rpc;
 
+import io.tidemark.core.version.Releases;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
@@ -15,29 +16,24 @@ public final class PeerStateReply {
     private String clientAddress = "";
     private long appliedIndex;
 
-    /**
-     * Whether the node lacks an election timer. The name is part of the wire format. Older builds report only whether
-     * the node started as a learner.
-     */
+    /** Whether the node lacks an election timer. The name is part of the wire format. */
     private boolean startedAsLearner;
 
     private String role = "";
     private long term;
     private String troubles = "";
 
-    /** The first release does not send this field. */
+    
     private int formatLevelMax = FormatLevel.OLDEST;
 
-    /** The first release does not send this field. */
+    
     private int formatLevel = FormatLevel.OLDEST;
 
-    /** The first release does not send this field. */
+    
     private String lastAddress = "";
 
-    /** Releases before 0.6.0 do not send this field. */
     private long clockMillis;
 
-    /** Releases up to 0.7.0 do not send this field and those after it. */
     private long commitPositionsMax;
 
     private long tableBytesMax;
@@ -45,7 +41,7 @@ public final class PeerStateReply {
     private long lastLogTerm;
     private long lastLogIndex;
 
-    /** Releases up to 0.8.0 do not send this field and those after it. */
+    /** Release 0.8.0 does not send this field and those after it. */
     private long uptimeMillis;
 
     private long pausedMillis;
@@ -54,6 +50,8 @@ public final class PeerStateReply {
     private String unreachable = "";
 
     private String handovers = "";
+ private boolean logUnwritable;
+ private String version = "";
 
     /** For {@link MessageSerializer}. */
     PeerStateReply() {}
@@ -115,7 +113,7 @@ public final class PeerStateReply {
         return this;
     }
 
-    /** Returns the time by the node's own clock, in milliseconds since the epoch, or 0. */
+    /** Returns the time by the node's own clock, in milliseconds since the epoch. */
     public long clockMillis() {
         return clockMillis;
     }
@@ -127,13 +125,13 @@ public final class PeerStateReply {
         return this;
     }
 
-    /** Returns the number of positions up to which the node lets commits fill the table, or 0 if that is unknown. */
-    public long commitPositionsMax() {
+    /** Returns the number of positions up to which the node lets commits fill the table. */
+ public long commitPositionsMax() {
         return commitPositionsMax;
     }
 
-    /** Returns the heap that the node's table may use, or 0 if that is unknown. */
-    public long tableBytesMax() {
+    /** Returns the heap that the node's table may use. */
+ public long tableBytesMax() {
         return tableBytesMax;
     }
 
@@ -190,6 +188,28 @@ public final class PeerStateReply {
      */
     public String handovers() {
         return handovers;
+    }
+
+    /** Sets {@link #isLogUnwritable}, and returns this response. */
+    public PeerStateReply withLogUnwritable(boolean unwritable) {
+        logUnwritable = unwritable;
+        return this;
+    }
+
+    /** Whether the node has reported that its log is full or stalled. */
+    public boolean isLogUnwritable() {
+        return logUnwritable;
+    }
+
+    /** Sets the node's release, and returns this response. */
+    public PeerStateReply withVersion(String release) {
+        version = release;
+        return this;
+    }
+
+    /** Whether this build can run beside the node. Release 0.8.0 sends no version, and is the first with table limits. */
+    public boolean isSupported() {
+        return Releases.isSupported(version.isEmpty() && tableBytesMax > 0 ? "0.8.0" : version);
     }
 
     public String groupId() {

@@ -80,11 +80,10 @@ public final class FakeGroup implements GroupConfiguration {
                         "FOLLOWER",
                         1,
                         "",
-                        FormatLevel.NEWEST,
-                        FormatLevel.OLDEST));
+                        FormatLevel.NEWEST, FormatLevel.OLDEST).withTableLimits(1, 1));
     }
 
-    /** The node runs a build that supports only the oldest format level. */
+    /** The node reports what release 0.7.0 does. */
     void runsOldBuild(int number) {
         PeerId peer = peer(number);
         responding.add(peer);
@@ -100,8 +99,7 @@ public final class FakeGroup implements GroupConfiguration {
                         "FOLLOWER",
                         1,
                         "",
-                        FormatLevel.OLDEST,
-                        FormatLevel.OLDEST));
+                        FormatLevel.NEWEST, FormatLevel.OLDEST));
     }
 
     /** Makes the node respond to nothing. */

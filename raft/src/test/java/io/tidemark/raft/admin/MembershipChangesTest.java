@@ -17,7 +17,6 @@ class MembershipChangesTest {
     private Optional<PeerId> takesOver = Optional.of(FakeGroup.peer(2));
     private int handOvers;
 
-    private int formatLevel = FormatLevel.NEWEST;
     private int initialFormatLevel = FormatLevel.OLDEST;
     private long term = 1;
 
@@ -30,7 +29,7 @@ class MembershipChangesTest {
                 group::ask,
                 new LearnerPromotion(group.members, group, this::handOver),
                 this::handOver,
-                new FormatCompatibility(initialFormatLevel, () -> formatLevel),
+                new FormatCompatibility(initialFormatLevel),
                 () -> term);
     }
 
@@ -216,14 +215,14 @@ class MembershipChangesTest {
     void aNodeWhoseBuildIsTooOldIsNeitherAddedNorPromoted() throws InterruptedException {
         group.runsOldBuild(4);
         requireRejected(
-                changes.add(member("n4", 4)), "node=n4 supports format levels up to 1", "cluster is at level 5");
+                changes.add(member("n4", 4)), "node=n4 runs a release of Tidemark before 0.8.0");
         assertThat(group.changes).isEmpty();
 
-        formatLevel = FormatLevel.OLDEST;
+        group.runs(4);
         requireDone(changes.add(member("n4", 4)), "learner");
-        formatLevel = FormatLevel.NEWEST;
-        requireRejected(changes.promote("n4"), "supports format levels up to 1");
-        requireRejected(changes.replace("n4"), "supports format levels up to 1");
+        group.runsOldBuild(4);
+        requireRejected(changes.promote("n4"), "before 0.8.0");
+        requireRejected(changes.replace("n4"), "before 0.8.0");
     }
 
     @Test

@@ -158,10 +158,4 @@ class WatchesTest {
         assertThat(watch("a", LONG_WAIT).awaitFailure().kind()).isEqualTo(FailureKind.UNAVAILABLE);
     }
 
-    @Test
-    void aWatchIsRejectedBelowFormatLevel3() {
-        table.replaceWith(OffsetTable.empty(FormatLevel.EXTENDED_NAMES));
-
-        assertThat(watch("a", LONG_WAIT).awaitFailure()).isEqualTo(StoreFailure.claimsUnsupported(2));
-    }
 }

@@ -24,7 +24,6 @@ class PeerChannelsTest {
     private final RaftRpc server = new RaftRpc(members.get(0));
     private final RaftRpc client = new RaftRpc(members.get(1));
     private final ExecutorService executor = Threads.pool("test", 1);
-    private final AtomicBoolean hasChannels = new AtomicBoolean(true);
 
     PeerChannelsTest() throws IOException {}
 
@@ -37,8 +36,8 @@ class PeerChannelsTest {
 
     @Test
     void deliversMessagesByChannelAndReportsEveryFailure() throws IOException {
-        PeerMessages served = new PeerChannels(server, "group", () -> members, member -> true, executor);
-        PeerMessages asking = new PeerChannels(client, "group", () -> members, member -> hasChannels.get(), executor);
+        PeerMessages served = new PeerChannels(server, "group", () -> members,  executor);
+        PeerMessages asking = new PeerChannels(client, "group", () -> members,  executor);
         served.serve("next", request -> CompletableFuture.completedFuture(new byte[] {(byte) (request[0] + 1)}));
         server.start();
         client.start();
@@ -49,8 +48,6 @@ class PeerChannelsTest {
                 .containsExactly(new byte[] {2});
         assertFails(asking, "other", "does not serve this channel");
         assertFails(asking, "next", "ArrayIndexOutOfBoundsException");
-        hasChannels.set(false);
-        assertFails(asking, "next", "not known to support channels");
     }
 
     private static void assertFails(PeerMessages asking, String channel, String cause) {

@@ -57,7 +57,7 @@ class PeerFrameCheckTest {
 
     @Test
     void passesIntactFramesHoweverTheyAreSplit() {
-        EmbeddedChannel channel = channel(true);
+        EmbeddedChannel channel = channel();
         for (byte next : frame) {
             channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {next}));
         }
@@ -70,7 +70,7 @@ class PeerFrameCheckTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void noFlippedBitPassesOrLeavesTheConnectionWaiting(boolean accepted) {
+    void noFlippedBitPassesOrLeavesTheConnectionWaiting() {
         for (int bit = 0; bit < frame.length * Byte.SIZE; bit++) {
             byte[] corrupt = frame.clone();
             corrupt[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
@@ -88,20 +88,16 @@ class PeerFrameCheckTest {
     }
 
     @Test
-    void acceptsUnchecksummedFramesOnlyFromTheStartOfAConnection() {
-        byte[] older = {1, 1, 0, 1, 1};
-        EmbeddedChannel ofOlderNode = channel(true);
-        ofOlderNode.writeInbound(Unpooled.copiedBuffer(older));
-        assertThat(received(ofOlderNode)).isEqualTo(older);
+    void rejectsAFrameWithoutAChecksum() {
+        EmbeddedChannel channel = channel();
+        channel.writeInbound(Unpooled.copiedBuffer(new byte[] {1, 1, 0, 1, 1}));
 
-        EmbeddedChannel channel = channel(true);
-        channel.writeInbound(Unpooled.copiedBuffer(frame, older));
-        assertThat(received(channel)).isEqualTo(frame);
+        assertThat(received(channel)).isEmpty();
         assertThat(channel.isOpen()).isFalse();
     }
 
     private EmbeddedChannel channel(boolean accepted) {
-        return new EmbeddedChannel(new PeerFrameCheck(accepted, () -> nanos));
+        return new EmbeddedChannel(new PeerFrameCheck( () -> nanos));
     }
 
     private static byte[] received(EmbeddedChannel channel) {

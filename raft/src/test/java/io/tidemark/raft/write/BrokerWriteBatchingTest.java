@@ -153,18 +153,6 @@ class BrokerWriteBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void brokerCommandsNeedFormatLevel3() {
-        Command forget = TableChange.forget("b").command();
-
-        assertThat(new FormatGate(table).rejection(forget)).isNull();
-        assertThat(new FormatGate(OffsetTable.empty(2)).rejection(forget))
-                .isEqualTo(new StoreFailure(
-                        FailureKind.REFUSED,
-                        "the broker plug-in needs format level 3, but the cluster is at level 2; upgrade every node,"
-                                + " then run: tidemark cluster upgrade --execute"));
-    }
-
-    @Test
     void entriesThatTimeOutKeepTheirSlotsUntilTheyAreApplied() throws InterruptedException {
         restart(2, 10_000, 1_000);
         RecordingCommit first = commit("first", "a", 1);

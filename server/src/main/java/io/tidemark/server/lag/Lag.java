@@ -55,7 +55,7 @@ public final class Lag implements AutoCloseable {
     private final MeteredGroups metered;
     private final LongSupplier wallMillis;
     private final LongSupplier nanoClock;
-    private final AtomicReference<LevelSince> level = new AtomicReference<>(new LevelSince(0, 0));
+    private final long startMillis;
     private final Reports reports = new Reports(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     private final RecentLag recent = new RecentLag(SERIES_MAX);
     private final GroupActivity activity = new GroupActivity();
@@ -72,8 +72,6 @@ public final class Lag implements AutoCloseable {
     /** Guarded by this. */
     private long nextScanNanos;
 
-    private record LevelSince(int formatLevel, long millis) {}
-
     /** @param store a store that does not have to be open yet */
     public Lag(OffsetStore store, MeteredGroups metered) {
         this(store, metered, store::nowMillis, System::nanoTime);
@@ -84,6 +82,7 @@ public final class Lag implements AutoCloseable {
         this.metered = metered;
         this.wallMillis = wallMillis;
         this.nanoClock = nanoClock;
+ this.startMillis = wallMillis.getAsLong();
         this.nextScanNanos = nanoClock.getAsLong();
         this.inbox = new ReportInbox(store, reports, nanoClock);
     }
@@ -117,15 +116,9 @@ public final class Lag implements AutoCloseable {
         var unused = thread.schedule(task, EARLY_REPORT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /**
-     * Returns a time after which no position without a moved time has moved, in milliseconds since the epoch. That is when
-     * this node first saw the table's format level, because the upgrade to level 4 clears the moved times. Later
-     * upgrades keep them.
-     */
-    public long movesKnownSinceMillis(int formatLevel) {
-        LevelSince now = new LevelSince(Math.min(formatLevel, FormatLevel.HISTORY), wallMillis.getAsLong());
-        return level.updateAndGet(known -> known.formatLevel() == now.formatLevel() ? known : now)
-                .millis();
+    /** Returns a time after which no position without a moved time has moved, in milliseconds since the epoch. */
+    public long movesKnownSinceMillis() {
+        return startMillis;
     }
 
     /** Returns a group's lag in the last 5 minutes. */
@@ -171,8 +164,6 @@ public final class Lag implements AutoCloseable {
             long startNanos = nanoClock.getAsLong();
             reports.expire(store.claims(), startNanos);
             inbox.writeLog();
-            // Notes a new format level without waiting for a request.
-            movesKnownSinceMillis(store.status().table().formatLevel());
             LagView view = view();
             if (view.isEmpty()) {
                 sampled = TableTally.NONE;

@@ -53,20 +53,6 @@ class EarlyElectionClusterTest {
         }
     }
 
-    @Test
-    void besideAnEarlierReleaseTheTimerDecides() {
-        LocalCluster cluster =
-                clusters.create(directory, 3, MixedBuilds.launcher(Release.of("0.7.0"), directory, Set.of("n1", "n2")));
-        form(cluster);
-        cluster.makeLeader(cluster.node("n1"));
-
-        cluster.node("n1").kill();
-
-        cluster.awaitAllFollow();
-        assertThat(cluster.node("n2").output()).doesNotContain(STOOD);
-        assertThat(cluster.node("n3").output()).doesNotContain(" ERROR ");
-    }
-
     private static void form(LocalCluster cluster) {
         // Leaves a busy machine enough time for the early election.
         cluster.set("electionTimeoutMillis", "4000");

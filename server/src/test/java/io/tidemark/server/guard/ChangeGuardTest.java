@@ -51,7 +51,6 @@ class ChangeGuardTest {
         served = ServedStore.withDefaults();
         // No write of a broker ever ages.
         served.store.clockMillis = () -> 0;
-        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
         operator = new BrokerSession(served, "");
         master = new BrokerSession(served, "broker-b").claimed();
         // Queue 5 is left from a time when the topic had more queues.

@@ -35,7 +35,6 @@ class ObservingBrokersTest {
         served = ServedStore.withDefaults();
         // No write of a broker ever ages.
         served.store.clockMillis = () -> 0;
-        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
         observer = new BrokerSession(served, "broker-b").claimed();
         succeeded(observer.writeObserving("t@g 0=5", "%RETRY%other@other 0=1"));
         succeeded(new BrokerSession(served, "broker-c").claimed().write("t@g 0=5", "u@other 0=5"));

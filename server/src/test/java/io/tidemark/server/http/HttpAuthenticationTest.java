@@ -167,10 +167,9 @@ class HttpAuthenticationTest {
                     .as(path)
                     .isEqualTo(401);
             assertForbidden(path.formatted("payroll"), BILLING, "GET for *@payroll");
-            // The table is below format level 4, so it has no bookmarks.
             assertThat(client.get(path.formatted("billing"), BILLING).statusCode())
                     .as(path)
-                    .isEqualTo(path.contains("bookmarks") ? 409 : 200);
+                    .isEqualTo(200);
         }
         assertForbidden("/api/v1/lag", BILLING, "GET for *@*");
         assertForbidden("/api/v1/bookmarks", BILLING, "GET for *@*");

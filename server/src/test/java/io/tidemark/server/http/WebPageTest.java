@@ -40,11 +40,10 @@ class WebPageTest extends PageInBrowser {
     }
 
     @Test
-    void lagIsUnknownWithoutABrokerAndHistoryNeedsAnUpgrade() throws Exception {
+    void lagIsUnknownWithoutABrokerAndHistoryMayBeOff() throws Exception {
         page.commit(CommitOffsetsBody.builder().add("", "orders", "billing", 3, 1_000));
 
-        StoreFailure tooLow = StoreFailure.unsupported(FormatLevel.HISTORY, FormatLevel.CLAIMS);
-        page.reject("/api/v1/history/", 409, tooLow.remark());
+        page.reject("/api/v1/history/", 409, "history is turned off");
 
         show("#view=groups");
         browser.awaitText("#groups tbody", "unknown\tunknown");
@@ -54,7 +53,7 @@ class WebPageTest extends PageInBrowser {
         browser.awaitText("#positions tbody", "unknown\tunknown\t1,000\tunknown");
         assertThat(browser.text("#lag-value")).isEqualTo("unknown");
         assertThat(browser.text("#group .unknown-lag")).contains("broker plug-in");
-        browser.awaitText("#events", "tidemark cluster upgrade");
+        browser.awaitText("#events", "history is turned off");
         browser.awaitText("#traffic-value", "produced unknown, consumed 0");
     }
 

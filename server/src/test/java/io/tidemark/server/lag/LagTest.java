@@ -64,7 +64,6 @@ class LagTest {
 
     @BeforeEach
     void claim() {
-        store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.HISTORY));
         claimAgain();
     }
 
@@ -468,21 +467,11 @@ class LagTest {
     }
 
     @Test
-    void movesAreKnownOnlySinceTheLastUpgrade() {
-        long started = lag.movesKnownSinceMillis(FormatLevel.CLAIMS);
+    void movesAreKnownSinceTheNodesStart() {
+        long started = lag.view().nowMillis();
         elapsedMillis.addAndGet(3_600_000);
-        assertThat(lag.movesKnownSinceMillis(FormatLevel.CLAIMS)).isEqualTo(started);
 
-        assertThat(lag.movesKnownSinceMillis(FormatLevel.HISTORY)).isEqualTo(started + 3_600_000);
-    }
-
-    @Test
-    void onlyTheUpgradeToLevel4RestartsTheKnowledgeOfMoves() {
-        long atLevel3 = lag.movesKnownSinceMillis(FormatLevel.CLAIMS);
-        elapsedMillis.addAndGet(1_000);
-        assertThat(lag.movesKnownSinceMillis(FormatLevel.HISTORY)).isEqualTo(atLevel3 + 1_000);
-        elapsedMillis.addAndGet(1_000);
-        assertThat(lag.movesKnownSinceMillis(FormatLevel.LINEAGE)).isEqualTo(atLevel3 + 1_000);
+        assertThat(lag.movesKnownSinceMillis()).isEqualTo(started);
     }
 
     /** Delivers each message to the handler that was registered last. */

@@ -52,7 +52,6 @@ class ReadingTest {
 
     @BeforeEach
     void claim() {
-        store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.HISTORY));
         store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "10.0.0.8:10911", 1, false)));
         commit("billing", 40);
     }

@@ -95,7 +95,6 @@ class MonitoringFilesTest {
                 NodeMetrics metrics = new NodeMetrics(Duration.ZERO)) {
             metrics.watch(store, () -> true, () -> 0);
             metrics.watchBrokers(store, new BrokerNames(""));
-            store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
             store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "10.0.0.7:10911", 1, false)));
             store.changeAndWait(TableChange.note("", "failed", "text"));
             BrokerMembers members = new BrokerMembers(store, new BrokerNames(""));

@@ -65,7 +65,7 @@ import org.jspecify.annotations.Nullable;
 /** A single-node store without replication. It responds on its own thread, as the real one does. */
 public final class FakeOffsetStore implements NodeStore, AutoCloseable {
 
-    private final OffsetTable table = new OffsetTable();
+    private final OffsetTable table = OffsetTable.empty(FormatLevel.NEWEST);
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final AtomicInteger asked = new AtomicInteger();
     private final List<AdminRequest> adminRequests = new CopyOnWriteArrayList<>();
@@ -165,7 +165,7 @@ public final class FakeOffsetStore implements NodeStore, AutoCloseable {
         changeAndWait(TableChange.delete(rows));
     }
 
-    /** Applies a change and waits until it is done. Claims need {@link TableChange#raiseFormatLevel} first. */
+    /** Applies a change and waits until it is done. */
     public void changeAndWait(TableChange change) {
         CompletableFuture<Integer> done = new CompletableFuture<>();
         change(change, new ChangeListener() {
@@ -285,13 +285,7 @@ public final class FakeOffsetStore implements NodeStore, AutoCloseable {
                 listener.failed(why);
                 return;
             }
-            int level = table.summary().formatLevel();
-            Command command = change.atLevel(level).command();
-            int needed = command.formatLevel();
-            if (level < needed && needed >= FormatLevel.CLAIMS && !(command instanceof RaiseFormatLevel)) {
-                listener.failed(StoreFailure.unsupported(needed, level));
-                return;
-            }
+            Command command = change.command();
             lastAuthor = command instanceof Authored authored ? authored.author() : null;
             Rejection rejection =
                     command instanceof Decided decided ? table.<@Nullable Rejection>read(decided::rejection) : null;
@@ -317,12 +311,12 @@ public final class FakeOffsetStore implements NodeStore, AutoCloseable {
     @Override
     public void readClaim(String broker, ReadListener<Optional<Claim>> listener) {
         read(new SmallRead<>(
-                FormatLevel.CLAIMS, view -> Optional.ofNullable(view.claimOrRemainder(broker)), listener, 0));
+                view -> Optional.ofNullable(view.claimOrRemainder(broker)), listener, 0));
     }
 
     @Override
     public void readRow(String row, ReadListener<BrokerRows> listener) {
-        read(new SmallRead<>(FormatLevel.CLAIMS, view -> view.row(row), listener, 0));
+        read(new SmallRead<>(view -> view.row(row), listener, 0));
     }
 
     @Override
@@ -348,7 +342,7 @@ public final class FakeOffsetStore implements NodeStore, AutoCloseable {
 
     @Override
     public <T> void read(Function<OffsetView, T> reader, ReadListener<T> listener) {
-        read(new SmallRead<>(FormatLevel.HISTORY, reader, listener, 0));
+        read(new SmallRead<>(reader, listener, 0));
     }
 
     @Override

@@ -62,7 +62,6 @@ class BrokerMembersTest {
 
     @BeforeEach
     void startAPair() {
-        store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "m:1", 1, false)));
         run(15, "s:1");
     }

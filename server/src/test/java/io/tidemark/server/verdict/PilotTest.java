@@ -48,7 +48,6 @@ class PilotTest {
     @BeforeEach
     void claim() {
         store.clockMillis = () -> START_MILLIS + nowMillis;
-        store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
         store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "m:1", 1, false)));
     }
 

@@ -65,7 +65,7 @@ public final class NodeHistory implements History, EntrySubscriber {
     /**
      * Creates the history.
      *
-     * @param linearizableRead reads the table's summary linearizably; must fail below format level 4
+     * @param linearizableRead reads the table's summary linearizably
      */
     public NodeHistory(
             HistorySettings settings,
@@ -258,7 +258,7 @@ public final class NodeHistory implements History, EntrySubscriber {
 
     @Override
     public HistoryStatus status() {
-        if (settings.isOff() || table.summary().formatLevel() < FormatLevel.HISTORY) {
+        if (settings.isOff() ) {
             return new HistoryStatus(HistoryStatus.State.OFF, 0, 0, 0);
         }
         HistoryStore store = writer.store();

@@ -44,14 +44,9 @@ public final class ListBrokersHandler implements RequestHandler {
 
             @Override
             public void respond(ScanResponder responder) {
-                responder.succeed(AnswerHeader.success(responder.revision()).toFields(), list().encode());
+                responder.succeed(AnswerHeader.success(responder.revision()).toFields(), new BrokerListBody(true, members.states()).encode());
             }
         });
     }
 
-    private BrokerListBody list() {
-        List<BrokerListBody.Broker> states = members.states();
-        // The level is read after the claims and never falls, so a list with brokers is always supported.
-        return new BrokerListBody(store.status().table().formatLevel() >= FormatLevel.CLAIMS, states);
-    }
 }

@@ -106,11 +106,7 @@ public final class ListBrokerOffsetsHandler implements RequestHandler {
 
         @Override
         public void respond(ScanResponder responder) {
-            int level = responder.table().summary().formatLevel();
-            if (level < FormatLevel.CLAIMS) {
-                StoreFailures.respond(responder.exchange(), StoreFailure.claimsUnsupported(level));
-                return;
-            }
+            
             responder.table().forEachRowOfBrokerAfter(broker, after, this::take);
             responder.succeed(
                     new PageResponseHeader(responder.revision(), false, full).toFields(),

@@ -101,10 +101,7 @@ public final class BookmarkHandlers {
 
     private static void readPage(ScanResponder responder, String name, String group, String after) {
         FrozenOffsets table = responder.table();
-        int level = table.summary().formatLevel();
-        if (level < FormatLevel.HISTORY) {
-            StoreFailures.respond(responder.exchange(), StoreFailure.unsupported(FormatLevel.HISTORY, level));
-        } else if (find(table.bookmarks(), name, group).isEmpty()) {
+        if (find(table.bookmarks(), name, group).isEmpty()) {
             responder.missing(ErrorKind.NOT_FOUND, missing(name, group));
         } else {
             OrderedPage page = new OrderedPage(responder);

@@ -111,7 +111,7 @@ public final class ListGroupLagHandler implements RequestHandler {
 
         private void scan(FrozenOffsets table) {
             LagView view = lag.view();
-            trackedSinceMillis = lag.movesKnownSinceMillis(table.summary().formatLevel());
+            trackedSinceMillis = lag.movesKnownSinceMillis();
             for (GroupTally tally : tally(table, view)) {
                 long movedMillis = tally.movedMillis() == 0 ? trackedSinceMillis : tally.movedMillis();
                 if (Math.max(0, view.nowMillis() - movedMillis) >= header.idleMillis()) {

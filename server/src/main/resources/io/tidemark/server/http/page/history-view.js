@@ -51,8 +51,7 @@ export class HistoryView {
             bookmark.reason || "–",
             {command: shell`tidemark offsets reset --group ${group} --all-topics --to-bookmark ${bookmark.name}`},
         ]), bookmarks.map(({name}) => ({key: name})));
-        // 409 means a cluster below format level 4, which has no bookmarks.
-        const failed = failure !== undefined && failure.status !== 409;
+        const failed = failure !== undefined;
         setText(this.#bookmarks.querySelector(".message"), failed ? `Bookmarks are not available: ${failure.message}` : "");
         this.#bookmarks.hidden = bookmarks.length === 0 && !failed;
     }

@@ -76,7 +76,6 @@ class BrokerListRequestsTest {
     }
 
     private void claimTwoBrokers() {
-        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "10.0.0.7:10911", 1, false)));
         served.store.changeAndWait(TableChange.claim("broker-b", 0, new Claimant(0, "10.0.0.8:10911", 2, true)));
     }
@@ -116,7 +115,6 @@ class BrokerListRequestsTest {
 
     @Test
     void aMasterThatHasStoppedCleanlyIsDetachedAtOnce() throws Exception {
-        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "m:1", 1, false)));
         long token = ops.listBrokers().brokers().get(0).token();
         MemberReports reports = new MemberReports();

@@ -279,27 +279,6 @@ class BrokerRequestsTest {
     }
 
     @Test
-    void everyRequestIsRejectedBelowFormatLevelThree() throws Exception {
-        try (ServedStore old = ServedStore.withDefaults()) {
-            BrokerSession broker = new BrokerSession(old, "b");
-
-            assertThat(List.of(
-                            broker.describe(),
-                            broker.claim(0, 0, 1),
-                            broker.write(),
-                            broker.advance(1, 1),
-                            broker.list("", ""),
-                            broker.list("", "t@g"),
-                            broker.follow(0),
-                            broker.watch(0, 0)))
-                    .allSatisfy(response -> {
-                        assertThat(errorOf(response)).isEqualTo(ErrorKind.REFUSED);
-                        assertThat(response.remark()).contains("needs format level 3");
-                    });
-        }
-    }
-
-    @Test
     void writesKeepOutOfTheReserveAndIgnoreTheHourlyLimit() throws Exception {
         try (ServedStore limited = limited(new LimitSettings(0, 0, 0, 0, 1, 5, 2))) {
             BrokerSession broker = new BrokerSession(limited, "b").claimed();

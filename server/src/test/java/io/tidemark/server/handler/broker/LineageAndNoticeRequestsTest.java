@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The broker plug-in's requests of format level 5. */
+/** The broker plug-in's lineages, notices and admin changes. */
 class LineageAndNoticeRequestsTest {
 
     @AutoClose
@@ -39,29 +39,12 @@ class LineageAndNoticeRequestsTest {
 
     @BeforeEach
     void start() throws Exception {
-        served = upgraded(ServedStore.withDefaults());
-        raiseTo(FormatLevel.HISTORY);
+        served = ServedStore.withDefaults();
         master = new BrokerSession(served, "broker-b").claimed();
-    }
-
-    private void raiseTo(int level) {
-        served.store.changeAndWait(TableChange.raiseFormatLevel(level));
-    }
-
-    @Test
-    void belowLevel5ALineageIsIgnoredAndANoticeIsRejected() throws Exception {
-        succeeded(master.writeLineage("log 1"));
-        RemotingCommand noted = master.note("failed", "text");
-
-        assertThat(master.describe().extFields().get(FieldName.LINEAGE)).isNull();
-        assertThat(errorOf(noted)).isEqualTo(ErrorKind.REFUSED);
-        assertThat(noted.remark()).contains("notice needs format level 5");
-        assertThat(served.store.status().table().formatLevel()).isEqualTo(FormatLevel.HISTORY);
     }
 
     @Test
     void aLineageOutlivesItsClaimUntilAWriteWithoutOneClearsIt() throws Exception {
-        raiseTo(FormatLevel.LINEAGE);
         String lineage = "\"a\" \\".repeat(204) + "1024";
         succeeded(master.writeLineage(lineage));
 
@@ -75,14 +58,13 @@ class LineageAndNoticeRequestsTest {
 
     @Test
     void aNoticeNeedsNoTokenAndChangesNothingElse() throws Exception {
-        raiseTo(FormatLevel.LINEAGE);
         Claim before = served.store.claims().get(0);
         String text = "x".repeat(Notice.TEXT_LENGTH_MAX);
 
         assertThat(new BrokerSession(served, "broker-b")
                         .note("name-clash", text)
                         .extFields())
-                .hasToString("{revision=5}");
+                .hasToString("{revision=2}");
 
         Claim after = served.store.claims().get(0);
         assertThat(after).usingRecursiveComparison().ignoringFields("notice").isEqualTo(before);
@@ -94,7 +76,6 @@ class LineageAndNoticeRequestsTest {
 
     @Test
     void theEventOfALongNoticeKeepsItsCauseAndItsFacts() throws Exception {
-        raiseTo(FormatLevel.LINEAGE);
 
         succeeded(master.note("late-load", "the cause. " + "Remedy ".repeat(40) + "(positions=3 address=m:1)"));
 
@@ -105,7 +86,6 @@ class LineageAndNoticeRequestsTest {
 
     @Test
     void anInformationalNoteIsAnEventButKeepsTheNotice() throws Exception {
-        raiseTo(FormatLevel.LINEAGE);
         succeeded(master.note("failed", "text"));
         List<Claim> before = served.store.claims();
 
@@ -118,7 +98,6 @@ class LineageAndNoticeRequestsTest {
 
     @Test
     void eachEventsReasonNamesItAndALongTakeoverKeepsItsFacts() throws Exception {
-        raiseTo(FormatLevel.LINEAGE);
         succeeded(master.claim(master.currentClaim().token(), 9, 5));
         assertThat(served.store.lastAuthor())
                 .extracting(Author::reason)
@@ -149,21 +128,11 @@ class LineageAndNoticeRequestsTest {
 
     @Test
     void anAdminsChangeHasTheToolsAddressAndHoldsNothing() throws Exception {
-        raiseTo(FormatLevel.LINEAGE);
         succeeded(master.writeAdminChange("reset", base64("t@g 0=5"), "t@g 0=90"));
 
         assertThat(master.listed()).containsExactly("t@g 0=90");
         assertThat(served.store.lastAuthor())
                 .isEqualTo(new Author(ChangeKind.RESET, Caller.ANONYMOUS, "192.0.2.7", "at the broker", 42, 0));
-    }
-
-    @Test
-    void belowLevel5AnAdminsChangeIsAnOrdinaryWrite() throws Exception {
-        succeeded(master.writeAdminChange("reset", base64("t@g 0=5"), "t@g 0=90"));
-
-        assertThat(master.listed()).containsExactly("t@g 0=90");
-        assertThat(served.store.lastAuthor()).isNull();
-        assertThat(served.store.status().table().formatLevel()).isEqualTo(FormatLevel.HISTORY);
     }
 
     @Test
@@ -176,17 +145,7 @@ class LineageAndNoticeRequestsTest {
     }
 
     @Test
-    void belowLevel5ObservingIsIgnored() throws Exception {
-        succeeded(master.writeObserving("t@g 0=5"));
-
-        assertThat(master.listed()).containsExactly("t@g 0=5");
-        assertThat(master.currentClaim().observing()).isFalse();
-        assertThat(served.store.status().table().formatLevel()).isEqualTo(FormatLevel.HISTORY);
-    }
-
-    @Test
     void aBrokerIsObservingUntilAWriteWithoutTheFieldOrAForget() throws Exception {
-        raiseTo(FormatLevel.LINEAGE);
         succeeded(master.writeObserving());
 
         BrokerSession successor = new BrokerSession(served, "broker-b").claimed();
@@ -212,7 +171,6 @@ class LineageAndNoticeRequestsTest {
 
     @Test
     void aNoticeCreatesNoClaim() throws Exception {
-        raiseTo(FormatLevel.LINEAGE);
 
         succeeded(new BrokerSession(served, "other").note("failed", "text"));
 
@@ -224,7 +182,6 @@ class LineageAndNoticeRequestsTest {
 
     @Test
     void anInvalidFieldIsNamed() throws Exception {
-        raiseTo(FormatLevel.LINEAGE);
 
         for (String lineage : List.of("x".repeat(1_025), "a\nb", "\u00e9")) {
             assertThat(master.writeLineage(lineage).remark()).contains("lineage=", "1 to 1024 printable");

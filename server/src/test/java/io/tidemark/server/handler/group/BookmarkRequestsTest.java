@@ -115,16 +115,4 @@ class BookmarkRequestsTest extends AccountFixture {
         }
     }
 
-    @Test
-    void belowTheFormatLevelEveryRequestNamesTheUpgrade() throws Exception {
-        try (ServedStore old = ServedStore.withDefaults()) {
-            AccountSession session = new AccountSession(old, "ops");
-            for (int code = RequestCode.CREATE_BOOKMARK; code <= RequestCode.READ_BOOKMARK; code++) {
-                RemotingCommand response = session.call(code, "name=all");
-
-                assertThat(errorOf(response)).isEqualTo(ErrorKind.REFUSED);
-                assertThat(response.remark()).contains("tidemark cluster upgrade");
-            }
-        }
-    }
 }

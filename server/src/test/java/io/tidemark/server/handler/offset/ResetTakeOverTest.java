@@ -38,7 +38,6 @@ class ResetTakeOverTest {
             .build();
 
     ResetTakeOverTest() throws Exception {
-        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.NEWEST));
         client.reset(List.of(new Position(KEY, 100)));
         client.fetch(KEY, ReadOptions.linearizable().takingOver());
     }

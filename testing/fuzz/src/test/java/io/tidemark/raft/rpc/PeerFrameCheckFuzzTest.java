@@ -44,17 +44,16 @@ class PeerFrameCheckFuzzTest {
     void passesOnlyIntactFramesHoweverTheStreamIsSplit(byte[] stream) {
         int hash = Arrays.hashCode(stream);
         int pieceBytes = 1 + Math.floorMod(hash, 64);
-        for (boolean accepted : new boolean[] {true, false}) {
-            Received whole = AllocationBound.hold(stream, () -> receive(stream, stream.length, accepted));
-            assertEquals(whole, receive(stream, pieceBytes, accepted));
-        }
+        
+            Received whole = AllocationBound.hold(stream, () -> receive(stream, stream.length));
+            assertEquals(whole, receive(stream, pieceBytes));
 
         // The fuzzer rarely guesses a checksum, so its input also serves as the content of a valid frame.
         byte[] frame = frame(hash < 0 ? REQUEST : RESPONSE, stream);
-        assertEquals(new Received(frame.length, true), receive(frame, pieceBytes, true));
+        assertEquals(new Received(frame.length, true), receive(frame, pieceBytes));
         int bit = Math.floorMod(hash, frame.length * Byte.SIZE);
         frame[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
-        assertEquals(0, receive(frame, pieceBytes, true).bytes(), "bytes passed on after a bit flip");
+        assertEquals(0, receive(frame, pieceBytes).bytes(), "bytes passed on after a bit flip");
     }
 
     private static byte[] frame(String header, byte[] content) {
@@ -66,8 +65,8 @@ class PeerFrameCheckFuzzTest {
     }
 
     /** Sends a stream in pieces, and checks that what is passed on is an unchanged prefix of it. */
-    private static Received receive(byte[] stream, int pieceBytes, boolean accepted) {
-        EmbeddedChannel channel = new EmbeddedChannel(new PeerFrameCheck(accepted, () -> 0));
+    private static Received receive(byte[] stream, int pieceBytes) {
+        EmbeddedChannel channel = new EmbeddedChannel(new PeerFrameCheck( () -> 0));
         for (int from = 0; from < stream.length && channel.isOpen(); from += pieceBytes) {
             channel.writeInbound(Unpooled.copiedBuffer(stream, from, Math.min(pieceBytes, stream.length - from)));
         }

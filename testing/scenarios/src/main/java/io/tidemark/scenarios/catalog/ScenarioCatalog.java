@@ -70,7 +70,6 @@ public final class ScenarioCatalog {
         all.add(new GetStarted());
         all.addAll(EarlierGuide.all());
         all.add(new SiteAddresses());
-        all.add(new SiteHabits());
         all.add(new SiteUnderSystemd());
         all.add(new Troubleshooting());
         all.add(new PlaygroundTour());

@@ -18,7 +18,7 @@ import org.apache.rocketmq.common.message.MessageConst;
 
 /**
  * A DLedger member leads whose queues have lost the delivered copies of delayed messages in an earlier crash. From its own old offsets
- * it delivers them again; from Tidemark's it would skip them. The nodes are of 0.5.0, which does not know this cause of a verdict.
+ * it delivers them again; from Tidemark's it would skip them. 
  */
 public record DamagedLeader(Distribution release) implements Scenario {
     private static final String DELAYED = "delayed";
@@ -36,7 +36,7 @@ public record DamagedLeader(Distribution release) implements Scenario {
 
     @Override
     public void run(Stage stage) throws Exception {
-        stage.start(Build.released("0.5.0"), 1, Distribution.V5_3, Map.of());
+        stage.start(Build.current(), 1, Distribution.V5_3, Map.of());
         stage.allow("other-log");
         Sides<Integer> skipped = DLedgerGroup.onBothSides(stage, this::damageAndLead);
         stage.report()

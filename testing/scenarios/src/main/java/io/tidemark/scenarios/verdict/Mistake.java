@@ -15,8 +15,7 @@ enum Mistake {
     WRONG_PORTS(Verdict.UNKNOWN, "silent-slave", "tidemarkServers", Installation.HOST + ":"),
     JAR_FORGOTTEN(Verdict.UNKNOWN, "silent-slave", "jar is missing", ""),
     MISSPELT_KEY(Verdict.UNKNOWN, "silent-slave", "tidemarkServers", "tidmarkServers"),
-    OBSERVE_MODE(Verdict.UNPROTECTED, "observing", "only observes", ""),
-    OLD_JAR(Verdict.UNKNOWN, "silent-slave", "old", "");
+    OBSERVE_MODE(Verdict.UNPROTECTED, "observing", "only observes", "");
 
     final Verdict verdict;
     final String kind;
@@ -48,7 +47,6 @@ enum Mistake {
                 slave.set("tidmarkServers", tidemark.servers());
             }
             case OBSERVE_MODE -> slave.set("tidemarkMode", "observe");
-            case OLD_JAR -> slave.installPlugin(Build.released("0.3.0").plugin());
         }
     }
 

@@ -17,10 +17,7 @@ record SlaveMistakes(String name, List<Mistake> mistakes) implements Scenario {
 
     @Override
     public void run(Stage stage) throws Exception {
-        if (mistakes.contains(Mistake.OLD_JAR)) {
-            // Without that release, this skips the scenario before it starts a process.
-            stage.report().note("the old jar is " + Build.released("0.3.0").plugin());
-        }
+        
         CheckedPair pair = new CheckedPair(stage);
         pair.checkAlone("no slave yet");
         for (Mistake mistake : mistakes) {

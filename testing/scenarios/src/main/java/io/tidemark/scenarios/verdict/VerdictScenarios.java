@@ -25,7 +25,6 @@ public final class VerdictScenarios {
                                 Mistake.OBSERVE_MODE,
                                 Mistake.JAR_FORGOTTEN,
                                 Mistake.MISSPELT_KEY)),
-                new SlaveMistakes("verdict-0.3.0", List.of(Mistake.OLD_JAR)),
                 new UncoveredGroups("exceptions-controller", true),
                 new UncoveredGroups("exceptions-4.9.7", false),
                 new UncoveredSettings(),
