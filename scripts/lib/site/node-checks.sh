@@ -131,8 +131,6 @@ check_staged_settings() {
     is_running || return 0
     # Only before a restart, because --check reads the installed keys, which a run may be meant to repair.
     if ((!upgrade)) && cmp -s "$conf" "$conf.tidemark-new"; then return; fi
-    # The host may keep 0.6.0, which has no --check.
-    ((upgrade)) || [[ $package -ef /opt/tidemark-$version ]] || return 0
     # The installed accounts are about to be replaced, and may have been deleted for that.
     path=$(setting accountsPath "$conf.tidemark-new")
     [[ $path != "$accounts" ]] || environment=("TIDEMARK_ACCOUNTS_PATH=$accounts.tidemark-new")

@@ -1,7 +1,6 @@
 package io.tidemark.raft;
 
 import io.tidemark.core.command.Rejection;
-import io.tidemark.core.offset.FormatLevel;
 
 /**
  * The reason why a request failed.

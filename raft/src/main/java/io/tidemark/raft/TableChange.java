@@ -26,7 +26,6 @@ import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.Claimant;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.Notice;
 import io.tidemark.core.offset.Position;

@@ -21,7 +21,7 @@ class SentenceMatchingTest {
             List.of("core", "raft", "server", "client", "cli", "rocketmq", "broker");
 
     private static final Map<String, String> EXCEPTIONS = Map.of(
-            "OlderNotes.java", "the one reader of older releases' sentences",
+            "OlderNotes.java", "the one reader of old sentences in the stored history",
             "StoreRecord.java", "the first line of an older jar's file; the jar cannot use OlderNotes",
             "BrokerEvent.java", "a key of the history, which only looks like English",
             "SnapshotOrigin.java", "a fixed value of the snapshot format",

@@ -1,7 +1,6 @@
 package io.tidemark.core.command;
 
 import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
 import org.jspecify.annotations.Nullable;

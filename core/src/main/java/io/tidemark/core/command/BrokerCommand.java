@@ -2,7 +2,6 @@ package io.tidemark.core.command;
 
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.FormatLevel;
 
 /**
  * A command whose effect depends on a broker's {@link Claim}. Every node checks the claim when it applies the entry, so

@@ -1,6 +1,5 @@
 package io.tidemark.core.command;
 
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.PositionKey;
 import java.util.ArrayList;

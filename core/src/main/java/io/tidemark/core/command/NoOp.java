@@ -1,6 +1,5 @@
 package io.tidemark.core.command;
 
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 
 /** A command that changes no position. The leader proposes it when it needs to advance the log. */

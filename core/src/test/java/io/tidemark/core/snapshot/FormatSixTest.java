@@ -9,7 +9,6 @@ import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.LevelFourView;
 import io.tidemark.core.offset.OffsetTable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,6 @@ package io.tidemark.raft.admin;
 import io.tidemark.core.version.Releases;
 import io.tidemark.raft.rpc.PeerStateReply;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 
 /**
  * Decides whether a node can replicate this cluster's log.

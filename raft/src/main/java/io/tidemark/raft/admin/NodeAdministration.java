@@ -19,7 +19,6 @@ import io.tidemark.raft.cluster.Members;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.thread.Threads;
 import io.tidemark.raft.write.OffsetCommitBatcher;
-import io.tidemark.raft.write.PendingChange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.tidemark.raft.admin;
 
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.tidemark.core.report.NodeWarnings;
 import io.tidemark.raft.rpc.PeerStateReply;
 import java.time.Duration;
 import java.util.Comparator;

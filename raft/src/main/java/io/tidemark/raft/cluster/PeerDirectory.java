@@ -5,8 +5,6 @@ import io.tidemark.core.version.Releases;
 import java.util.Collection;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.report.NodeWarnings;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.rpc.PeerStateRequest;

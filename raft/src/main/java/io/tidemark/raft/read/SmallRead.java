@@ -1,9 +1,7 @@
 package io.tidemark.raft.read;
 
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.OffsetView;
-import io.tidemark.core.offset.TableSummary;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
 import java.util.Objects;

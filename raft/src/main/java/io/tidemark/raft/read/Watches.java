@@ -1,7 +1,6 @@
 package io.tidemark.raft.read;
 
 import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.TableSummary;

@@ -3,7 +3,6 @@ package io.tidemark.raft.rpc;
 import com.alipay.remoting.CommandCode;
 import com.alipay.remoting.config.switches.ProtocolSwitch;
 import com.alipay.remoting.rpc.RpcCommandType;
-import com.alipay.remoting.rpc.protocol.RpcProtocol;
 import com.alipay.remoting.rpc.protocol.RpcProtocolV2;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;

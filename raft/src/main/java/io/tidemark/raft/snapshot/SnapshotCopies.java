@@ -1,7 +1,5 @@
 package io.tidemark.raft.snapshot;
 
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.snapshot.SnapshotOrigin;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.SnapshotPartListener;
 import io.tidemark.raft.StoreFailure;

@@ -1,15 +1,9 @@
 package io.tidemark.raft.storage;
 
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.LevelFourView;
-import io.tidemark.core.snapshot.OffsetSnapshotWriter;
-import io.tidemark.core.snapshot.SnapshotOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

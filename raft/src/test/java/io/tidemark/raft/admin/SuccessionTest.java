@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.report.NodeWarnings;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.write.TableCapacity;
 import io.tidemark.raft.write.TableCapacity.Limit;

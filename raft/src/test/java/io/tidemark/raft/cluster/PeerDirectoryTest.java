@@ -1,5 +1,13 @@
 package io.tidemark.raft.cluster;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import com.alipay.sofa.jraft.entity.LogId;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
+import com.alipay.sofa.jraft.conf.Configuration;
+import io.tidemark.raft.start.OldPeerException;
+import io.tidemark.raft.rpc.PeerStateReply;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -15,12 +23,45 @@ import org.junit.jupiter.api.Test;
 
 class PeerDirectoryTest {
 
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
     /** A response that fails to decode, like one that was corrupted in transit. */
     private static final class Unreadable {
 
         /** Is written as an int, and read as bytes: a message has no such fields. */
         @SuppressWarnings("UnusedVariable")
         private final Integer number = 1;
+    }
+
+    @Test
+    void aPeerBeforeThePredecessorPreventsAStartAndCausesAWarning() throws Exception {
+        List<Endpoint> addresses = Ports.free(2);
+        // Release 0.7.0 sends no table limits, and 0.8.0 no version.
+        PeerStateReply state = new PeerStateReply("group", "n2", "", "", 1, false, "FOLLOWER", 1, "", 5, 5);
+        try (RaftRpc asking = new RaftRpc(addresses.get(0));
+                RaftRpc asked = new RaftRpc(addresses.get(1))) {
+            asked.serve(PeerStateRequest.class, PeerStateReply.class, Runnable::run, (request, reply) -> reply.accept(state));
+            asking.start();
+            asked.start();
+            Members members = new Members("n1", List.of(member("n1", asking), member("n2", asked)));
+            PeerDirectory peers = new PeerDirectory("group", asking, members, () -> 0, Runnable::run);
+            List<Endpoint> others = List.of(asked.address());
+
+            await().atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(() -> peers.requireSupported(others))
+                    .isInstanceOf(OldPeerException.class)
+                    .hasMessageContainingAll("node=n2", "Upgrade all nodes to 0.8.0 first"));
+            members.follow(() -> new ConfigurationEntry(new LogId(1, 1), new Configuration(List.of(members.self(), new PeerId(asked.address(), 0))), new Configuration()));
+            assertThat(peers.releaseWarning()).get().asString().contains("node=n2");
+
+            state.withTableLimits(1, 1);
+            await().atMost(PATIENCE).until(() -> peers.ask(new PeerId(asked.address(), 0)).filter(PeerStateReply::isSupported).isPresent());
+            peers.requireSupported(others);
+            assertThat(peers.releaseWarning()).isEmpty();
+        }
+    }
+
+    private static MemberAddress member(String name, RaftRpc rpc) {
+        return new MemberAddress(name, rpc.address().getIp(), rpc.address().getPort());
     }
 
     /** The thread of the administration asks: it would never do anything again. */

@@ -68,13 +68,12 @@ class PeerFrameCheckTest {
         assertThat(channel.isOpen()).isTrue();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @Test
     void noFlippedBitPassesOrLeavesTheConnectionWaiting() {
         for (int bit = 0; bit < frame.length * Byte.SIZE; bit++) {
             byte[] corrupt = frame.clone();
             corrupt[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
-            EmbeddedChannel channel = channel(accepted);
+            EmbeddedChannel channel = channel();
 
             channel.writeInbound(Unpooled.wrappedBuffer(corrupt));
             nanos += PeerFrameCheck.FRAME_TIME_MAX.toNanos() + 1;
@@ -96,7 +95,7 @@ class PeerFrameCheckTest {
         assertThat(channel.isOpen()).isFalse();
     }
 
-    private EmbeddedChannel channel(boolean accepted) {
+    private EmbeddedChannel channel() {
         return new EmbeddedChannel(new PeerFrameCheck( () -> nanos));
     }
 

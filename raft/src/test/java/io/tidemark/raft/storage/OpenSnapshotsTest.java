@@ -3,18 +3,13 @@ package io.tidemark.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
-import io.tidemark.core.snapshot.SnapshotOrigin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -76,7 +76,7 @@ class FormatLevelClusterTest {
     @Test
     void theFirstUpgradedFollowerRaisesTheLevelAndCanBeRolledBack() throws Exception {
         Set<String> upgraded = ConcurrentHashMap.newKeySet();
-        LocalCluster cluster = clusters.create(directory, 2, MixedBuilds.launcher(Release.of("0.8.0"), directory, upgraded));
+        LocalCluster cluster = clusters.create(directory, 2, MixedBuilds.launcher(Release.predecessor(), directory, upgraded));
         ClusterNode leader = cluster.form();
         ClusterNode follower = cluster.others(leader).get(0);
         cluster.killAll();

@@ -7,7 +7,6 @@ import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.CommitOffsetsBody;
-import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -3,7 +3,6 @@ package io.tidemark.server.remoting;
 import io.tidemark.core.command.Authored;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Decided;
-import io.tidemark.core.command.RaiseFormatLevel;
 import io.tidemark.core.command.Rejection;
 import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.BrokerChanges;

@@ -12,15 +12,15 @@ public enum Risk {
             "If this lasts, check that it reaches Tidemark and its controller."),
     NO_LINEAGE(
             Forecast.Outcome.UNKNOWN,
-            "No master with a current plug-in has written all of its offsets to Tidemark",
-            "Install the current jar on the master, and check the format level with: tidemark cluster upgrade"),
+            "No master has written all of its offsets to Tidemark",
+            "Check that the master has the plug-in. If this lasts, see its broker.log."),
     EMPTY_LOG(
             Forecast.Outcome.UNKNOWN,
             "The broker has messages, but Tidemark's offsets refer to an empty commit log",
             "This ends a second after the master's first message. If it lasts, check that the master has the right store."),
     OLD_FORMAT(
             "Tidemark's offsets were written below format level 5 or by the 0.2.0 jar, so the broker would use its own",
-            "Upgrade all jars and nodes, and run: tidemark cluster upgrade"),
+            "This ends when a master has written all of its offsets to nodes of this release."),
     FAILED(
             "The plug-in has an internal error",
             "Its broker.log has the stack trace. Restart the broker if the error persists."),

@@ -1,6 +1,5 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.TableSummary;

@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.admin;
 
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BrokerListBody;
@@ -13,7 +12,6 @@ import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import io.tidemark.server.verdict.BrokerMembers;
-import java.util.List;
 
 /** Handles {@code LIST_BROKERS}: returns the state of every broker that has a claim. */
 public final class ListBrokersHandler implements RequestHandler {

@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.BrokerRowsBody;
@@ -12,13 +11,11 @@ import io.tidemark.core.protocol.ListBrokerRequestHeader;
 import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
-import io.tidemark.raft.StoreFailure;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.ReadResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.StoreFailures;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;

@@ -14,7 +14,6 @@ import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.core.offset.Claimant;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.ErrorKind;

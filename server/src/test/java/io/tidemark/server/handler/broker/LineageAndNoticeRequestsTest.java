@@ -2,19 +2,16 @@ package io.tidemark.server.handler.broker;
 
 import static io.tidemark.server.remoting.BrokerSession.errorOf;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
-import static io.tidemark.server.remoting.BrokerSession.upgraded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.Notice;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.NoteBrokerRequestHeader;
-import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.access.Caller;

@@ -16,7 +16,6 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.server.remoting.AccountFixture;
 import io.tidemark.server.remoting.AccountSession;
-import io.tidemark.server.remoting.ServedStore;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

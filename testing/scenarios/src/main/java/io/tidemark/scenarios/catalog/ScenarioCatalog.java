@@ -31,7 +31,6 @@ import io.tidemark.scenarios.saves.SaveScenarios;
 import io.tidemark.scenarios.site.EarlierGuide;
 import io.tidemark.scenarios.site.GetStarted;
 import io.tidemark.scenarios.site.SiteAddresses;
-import io.tidemark.scenarios.site.SiteHabits;
 import io.tidemark.scenarios.site.SiteUnderSystemd;
 import io.tidemark.scenarios.site.Troubleshooting;
 import io.tidemark.scenarios.survivor.SurvivorScenarios;
@@ -68,7 +67,7 @@ public final class ScenarioCatalog {
         all.addAll(ManualScenario.all());
         all.add(new BrokerTls());
         all.add(new GetStarted());
-        all.addAll(EarlierGuide.all());
+        all.add(new EarlierGuide());
         all.add(new SiteAddresses());
         all.add(new SiteUnderSystemd());
         all.add(new Troubleshooting());

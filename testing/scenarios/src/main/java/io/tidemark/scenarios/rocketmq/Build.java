@@ -33,11 +33,6 @@ public record Build(Path tree) {
         return new Build(release.tree());
     }
 
-    /** Returns the tree that TIDEMARK_RELEASE_TREE names, or else release 0.2.0. */
-    public static Build released() {
-        return pathIn("TIDEMARK_RELEASE_TREE").map(Build::new).orElseGet(() -> released("0.2.0"));
-    }
-
     /** Returns the jar that TIDEMARK_PLUGIN_JAR names, or else the current tree's. */
     public static Path pluginUnderTest() throws IOException {
         Optional<Path> named = pathIn(PLUGIN_VARIABLE);

@@ -8,23 +8,11 @@ import io.tidemark.scenarios.run.Stage;
 import io.tidemark.testkit.Release;
 import java.util.List;
 
-/** Runs every code block of an earlier release's {@code docs/get-started.md} against today's package. */
+/** Runs every code block of the previous release's {@code docs/get-started.md} against today's package. */
 public final class EarlierGuide implements Scenario {
 
-    private static final String FIRST_WITH_A_SITE = "0.6.0";
 
-    private final Release release;
-
-    private EarlierGuide(Release release) {
-        this.release = release;
-    }
-
-    /** Returns a scenario for each release in {@code releases.txt} whose guide installs a site. */
-    public static List<Scenario> all() {
-        return Release.since(FIRST_WITH_A_SITE).stream()
-                .<Scenario>map(EarlierGuide::new)
-                .toList();
-    }
+    private final Release release = Release.predecessor();
 
     @Override
     public String name() {

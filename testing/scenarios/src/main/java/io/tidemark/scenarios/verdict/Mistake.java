@@ -2,7 +2,6 @@ package io.tidemark.scenarios.verdict;
 
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.scenarios.rocketmq.Broker;
-import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.run.Tidemark;
 import java.io.IOException;

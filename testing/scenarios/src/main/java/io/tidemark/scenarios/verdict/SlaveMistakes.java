@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.verdict;
 
-import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import java.util.List;
