@@ -1,7 +1,5 @@
 package io.tidemark.cli;
 
-import io.tidemark.core.version.BuildVersion;
-import io.tidemark.core.protocol.FieldName;
 import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +9,7 @@ import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -18,6 +17,7 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.SnapshotPartHeader;
 import io.tidemark.core.snapshot.OffsetSnapshotWriter;
 import io.tidemark.core.snapshot.SnapshotOrigin;
+import io.tidemark.core.version.BuildVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,7 +181,8 @@ class BackupCommandTest {
 
         private void respond(RemotingCommand request, ScriptedNode.Peer peer) throws IOException {
             if (request.code() == RequestCode.NODE_STATUS) {
-                peer.send(RemotingCommand.response(request, 0, null, ExtFields.of(FieldName.VERSION, BuildVersion.CURRENT), status()));
+                peer.send(RemotingCommand.response(
+                        request, 0, null, ExtFields.of(FieldName.VERSION, BuildVersion.CURRENT), status()));
                 return;
             }
             ReadSnapshotRequestHeader header = ReadSnapshotRequestHeader.from(request.extFields());

@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.Rejection;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
+import io.tidemark.core.report.SiteReport;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -38,7 +42,7 @@ class BrokersCheckTest {
         node.serves(
                 RequestCode.CHECK_BROKERS,
                 request -> TableNode.checked(List.of(
-                                new BrokerCheck(turns[Math.min(turn.getAndIncrement(), turns.length - 1)], uncovered))));
+                        new BrokerCheck(turns[Math.min(turn.getAndIncrement(), turns.length - 1)], uncovered))));
     }
 
     @Test
@@ -104,8 +108,15 @@ class BrokersCheckTest {
 
     @Test
     void aBrokerThatWasRejectedFromTheStartHasItsCause() {
-        node.serves(RequestCode.CHECK_BROKERS, request -> """
-                {"brokers":[],"rejections":[{"address":"h","broker":"b","cause":"Wrong key.","remedy":"Fix."}]}""".getBytes(UTF_8));
+        node.serves(
+                RequestCode.CHECK_BROKERS,
+                request -> JsonBody.encode(Map.of(
+                        "brokers",
+                        List.of(),
+                        "report",
+                        SiteReport.decode(TableNode.checked(List.of())),
+                        "rejections",
+                        List.of(new Rejection("h", "b", "Wrong key.", "Fix.")))));
         for (String words : List.of("check", "check b")) {
             assertThat(command(words).err()).contains("Wrong key.", "Fix.");
             assertThat(command(words).exitCode()).isEqualTo(ExitCode.NOT_FOUND);
@@ -119,7 +130,7 @@ class BrokersCheckTest {
         uncovered = List.of(new Uncovered("late-commits", "Late.", "Commit.", List.of("m:1"), List.of(), 1, -1));
         assertThat(command("check").out().replaceAll("\\s+", " "))
                 .contains("4 with it, plus the messages that pull consumers have not committed.", "Late. 1 group.");
-        uncovered = List.of(new Uncovered("one-server", "One node.", "List all.", List.of(), List.of(), 0, -1));
+        uncovered = List.of(new Uncovered("pop-records", "POP.", "Unset.", List.of(), List.of(), 0, -1));
         assertThat(command("check").out().replaceAll("\\s+", " "))
                 .contains("4 with it, not counting the things to fix.");
     }

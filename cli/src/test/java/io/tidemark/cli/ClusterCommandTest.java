@@ -7,6 +7,7 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.report.NodeWarnings;
+import io.tidemark.core.version.BuildVersion;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,8 @@ class ClusterCommandTest {
                         heading -> assertThat(heading)
                                 .isEqualTo("NAME ROLE CLIENT TERM APPLIED POSITIONS TABLE HASH VERSION TROUBLE"),
                         leader -> assertThat(leader)
-                                .isEqualTo("n1 LEADER " + node.address() + " 2 100 1 00000000000000ff -"),
+                                .isEqualTo("n1 LEADER " + node.address() + " 2 100 1 00000000000000ff "
+                                        + BuildVersion.CURRENT),
                         down -> assertThat(down).startsWith(NOBODY + " DOWN " + NOBODY + " - - - - "),
                         unheard ->
                                 assertThat(unheard).startsWith("n2 UNHEARD - ").contains("127.0.0.1:3"));
@@ -106,6 +108,7 @@ class ClusterCommandTest {
     void statusShowsTheVersionOfEachNodeThatReportsOne() throws IOException {
         node.runsVersion("7.1.0");
         try (TableNode old = new TableNode()) {
+            old.runsVersion("");
             String command = "cluster status --server " + node.address() + "," + old.address();
 
             assertThat(run(command + " -o wide").rows().get(1)).endsWith("00000000000000ff 7.1.0");

@@ -1,6 +1,5 @@
 package io.tidemark.cli;
 
-import io.tidemark.core.version.BuildVersion;
 import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +16,7 @@ import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.version.BuildVersion;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -294,7 +294,8 @@ class MemberCommandTest {
                     4,
                     List.of(new Member("n1", "127.0.0.1:2", "", true), new Member("n2", "127.0.0.1:3", "", false)),
                     List.of());
-            peer.send(RemotingCommand.response(request, 0, null, ExtFields.of(FieldName.VERSION, BuildVersion.CURRENT), status.encode()));
+            peer.send(RemotingCommand.response(
+                    request, 0, null, ExtFields.of(FieldName.VERSION, BuildVersion.CURRENT), status.encode()));
         }
     }
 

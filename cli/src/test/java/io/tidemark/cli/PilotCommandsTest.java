@@ -3,7 +3,6 @@ package io.tidemark.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
@@ -11,6 +10,8 @@ import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.Verdicts;
+import io.tidemark.core.report.BrokerEvent;
+import io.tidemark.core.report.SiteReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -66,9 +67,11 @@ class PilotCommandsTest {
     @AutoClose
     private final TableNode node = new TableNode();
 
+    private volatile SiteReport.Failovers failovers = SiteReport.Failovers.unreadable("history is turned off");
+
     PilotCommandsTest() {
         List<BrokerCheck> checks = List.of(new BrokerCheck(Verdicts.notCovered("-b", true), List.of()), OBSERVER);
-        node.serves(RequestCode.CHECK_BROKERS, request -> TableNode.checked(checks));
+        node.serves(RequestCode.CHECK_BROKERS, request -> TableNode.checked(checks, failovers));
     }
 
     @ParameterizedTest
@@ -154,8 +157,7 @@ class PilotCommandsTest {
                 List.of(),
                 List.of(old, MASTER));
         node.serves(
-                RequestCode.CHECK_BROKERS,
-                request -> TableNode.checked(List.of(new BrokerCheck(verdict, List.of()))));
+                RequestCode.CHECK_BROKERS, request -> TableNode.checked(List.of(new BrokerCheck(verdict, List.of()))));
 
         assertThat(node.run("brokers check").rows())
                 .anyMatch(row -> row.matches("former master .*o:1.*"))
@@ -167,8 +169,7 @@ class PilotCommandsTest {
     void theReportHasAnObservedFailoverWithItsEstimate() {
         String note = "observed: tidemarkMode=full would have saved 24 repeated messages"
                 + " (event=promotion from=m:1 to=s:1 avoided=0 outcome=observed consumed=24)";
-        EventsBody.Event event = new EventsBody.Event(9, 1_000, "CLAIM", "", "", note, 0, 0, 0, List.of());
-        node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(List.of(event), 1, true, "").encode());
+        failovers = SiteReport.Failovers.of(List.of(new BrokerEvent.Source(9, 1_000, "broker-a", note)), true);
 
         assertThat(node.run("brokers report -o json").out())
                 .contains("\"from\":\"m:1\",\"to\":\"s:1\",\"outcome\":\"observed\",\"repeatsAvoided\":24");

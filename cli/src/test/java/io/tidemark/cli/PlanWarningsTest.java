@@ -33,8 +33,8 @@ class PlanWarningsTest {
         node.lists(new BrokerListBody.Broker("broker-a", true, true, node.address(), 0, false, 1, 0, 0, 0));
         node.serves(
                 RequestCode.CHECK_BROKERS,
-                request -> TableNode.checked(
-                                List.of(new BrokerCheck(Verdicts.notCovered("broker-b", false), List.of()))));
+                request ->
+                        TableNode.checked(List.of(new BrokerCheck(Verdicts.notCovered("broker-b", false), List.of()))));
         GroupLagBody lag = new GroupLagBody(
                 OlderLag.summary("billing", 1, 1, 1, 0, 0, GroupStatus.OK, 30L, 0L, 0, LagSeries.EMPTY),
                 List.of(OlderLag.position("", "orders", 0, 70, false, 0, GroupStatus.OK, 0L, 100L, 30L, 0L, 0L)),

@@ -193,7 +193,9 @@ class ResetPickupTest {
     void aReportWithoutTheResetLeavesTheOutcomeUnknown() {
         reports(read -> queue("", "held", read == 1));
 
-        assertThat(run(RESET)).contains("It is unknown whether", "does not say").doesNotContain(FOLLOWED, WAITING, LOST);
+        assertThat(run(RESET))
+                .contains("It is unknown whether", "does not say")
+                .doesNotContain(FOLLOWED, WAITING, LOST);
     }
 
     @Test

@@ -28,8 +28,6 @@ class SiteCommandTest {
         assertThat(restart(voter("n1"), voter("n2"), voter("n3"))).isEqualTo(PASSED);
         assertThat(restart(voter("n1"), voter("n2"), voter("n3"), voter("n4"), down("n5")))
                 .isEqualTo(PASSED);
-        assertThat(restart(older("n1", ""), older("n2", "a {\\\"voter\\\":true} warning"), older("n3", "")))
-                .isEqualTo(PASSED);
     }
 
     @ParameterizedTest

@@ -1,10 +1,5 @@
 package io.tidemark.cli;
 
-import io.tidemark.core.protocol.JsonBody;
-import io.tidemark.core.report.SiteReport;
-import io.tidemark.core.report.BrokerFacts;
-import io.tidemark.core.protocol.verdict.BrokerCheck;
-import io.tidemark.core.version.BuildVersion;
 import io.tidemark.client.ScriptedNode;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -22,6 +17,7 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.GroupListBody;
 import io.tidemark.core.protocol.GroupOffsetsBody;
+import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
 import io.tidemark.core.protocol.PageResponseHeader;
@@ -30,6 +26,14 @@ import io.tidemark.core.protocol.QueryOffsetsBody;
 import io.tidemark.core.protocol.QueryOffsetsResponseBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.protocol.lag.GroupLagListBody;
+import io.tidemark.core.protocol.lag.GroupLagSummary;
+import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.protocol.lag.LagSeries;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.report.BrokerFacts;
+import io.tidemark.core.report.SiteReport;
+import io.tidemark.core.version.BuildVersion;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -248,12 +252,19 @@ public final class TableNode implements AutoCloseable {
                         DescribeGroupRequestHeader.from(request.extFields()).consumerGroup();
                 send(peer, request, page(), describe(row -> RowKey.isOfGroup(row, group)));
             }
+            case RequestCode.LIST_GROUP_LAG -> send(peer, request, page(), groupsWithoutLag(request));
+            case RequestCode.DESCRIBE_GROUP_LAG ->
+                peer.send(RemotingCommand.response(
+                        request,
+                        ErrorKind.NOT_FOUND.code(),
+                        "no lag",
+                        AnswerHeader.notFound(revision, false).toFields()));
             case RequestCode.LIST_OFFSETS -> send(peer, request, page(), describe(row -> true));
             case RequestCode.DELETE_OFFSETS -> sendChanged(peer, request, delete(request));
             case RequestCode.CLONE_GROUP -> sendChanged(peer, request, cloneGroup(request));
             case RequestCode.LIST_BROKERS, RequestCode.FORGET_BROKER -> respondAboutBrokers(peer, request);
             case RequestCode.CHECK_BROKERS -> send(peer, request, page(), checked(List.of()));
- case RequestCode.CHECK_CHANGE -> check(peer, request);
+            case RequestCode.CHECK_CHANGE -> check(peer, request);
             case RequestCode.WRITE_SNAPSHOT ->
                 send(peer, request, AnswerHeader.success(revision).toFields());
             default -> reject(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
@@ -262,8 +273,14 @@ public final class TableNode implements AutoCloseable {
 
     /** Returns a node's response to {@code CHECK_BROKERS}. */
     static byte[] checked(List<BrokerCheck> checks) {
-        List<BrokerFacts> facts = checks.stream().map(check -> new BrokerFacts(check, null, null, 0, List.of(), 0)).toList();
-        SiteReport report = SiteReport.of(System.currentTimeMillis(), facts, List.of(), SiteReport.Failovers.UNREAD);
+        return checked(checks, SiteReport.Failovers.UNREAD);
+    }
+
+    static byte[] checked(List<BrokerCheck> checks, SiteReport.Failovers failovers) {
+        List<BrokerFacts> facts = checks.stream()
+                .map(check -> new BrokerFacts(check, null, null, 0, List.of(), 0))
+                .toList();
+        SiteReport report = SiteReport.of(System.currentTimeMillis(), facts, List.of(), failovers);
         return JsonBody.encode(Map.of("brokers", checks, "report", report));
     }
 
@@ -412,6 +429,29 @@ public final class TableNode implements AutoCloseable {
                                 MOVED_MILLIS + 1_000))
                         .toList())
                 .encode();
+    }
+
+    private byte[] groupsWithoutLag(RemotingCommand request) {
+        String broker = request.extFields().get(FieldName.BROKER_NAME);
+        List<GroupLagSummary> groups = GroupListBody.decode(groups()).groups().stream()
+                .filter(group -> broker == null
+                        || offsets.keySet().stream()
+                                .anyMatch(key -> RowKey.isOfGroup(key.row(), group.group())
+                                        && RowKey.isOfBroker(key.row(), broker)))
+                .map(group -> OlderLag.summary(
+                        group.group(),
+                        group.topics(),
+                        group.positions(),
+                        group.brokers(),
+                        group.movedMillis(),
+                        group.committedMillis(),
+                        GroupStatus.IDLE,
+                        null,
+                        null,
+                        group.positions(),
+                        LagSeries.EMPTY))
+                .toList();
+        return new GroupLagListBody(groups, Map.of(), "", 0).encode();
     }
 
     private byte[] describe(Predicate<String> chosen) {

@@ -117,12 +117,13 @@ final class LeaderSearch {
      * unsupported release counts as unavailable.
      */
     static CompletableFuture<VersionedStatus> askForRoute(RemotingChannel channel, long waitNanos) {
-        return channel.ask(Request.status(), NodeResponse::supportedStatus, waitNanos).exceptionally(failure -> {
-            if (failure instanceof NoPermissionException) {
-                return DENIED_STATUS;
-            }
-            throw new CompletionException(failure);
-        });
+        return channel.ask(Request.status(), NodeResponse::supportedStatus, waitNanos)
+                .exceptionally(failure -> {
+                    if (failure instanceof NoPermissionException) {
+                        return DENIED_STATUS;
+                    }
+                    throw new CompletionException(failure);
+                });
     }
 
     private static CompletableFuture<Found> found(Found found) {

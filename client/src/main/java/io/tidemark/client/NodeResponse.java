@@ -1,6 +1,5 @@
 package io.tidemark.client;
 
-import io.tidemark.core.version.Releases;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AnswerHeader;
@@ -25,6 +24,7 @@ import io.tidemark.core.protocol.SnapshotPartHeader;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
+import io.tidemark.core.version.Releases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,7 +143,7 @@ final class NodeResponse {
     }
 
     BrokerList brokers() throws TidemarkException {
-        
+
         requireSuccess();
         BrokerListBody body = BrokerListBody.decode(command.body());
         return new BrokerList(
@@ -333,7 +333,8 @@ final class NodeResponse {
             case HELD -> new HeldException(told + " (fetch it with ReadOptions.takingOver, and continue from there)");
             case FENCED -> new FencedException(told);
             case CONDITION_FAILED -> new ConditionFailedException(told);
-            case UNSUPPORTED, NOT_FOUND, STALE_NOT_FOUND, NO_TOPIC, NOT_ONLINE, REFUSED, INTERNAL -> new RefusedException(told);
+            case UNSUPPORTED, NOT_FOUND, STALE_NOT_FOUND, NO_TOPIC, NOT_ONLINE, REFUSED, INTERNAL ->
+                new RefusedException(told);
         };
     }
 

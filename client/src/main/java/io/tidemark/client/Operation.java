@@ -3,6 +3,7 @@ package io.tidemark.client;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AuthorHeader;
+import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 import java.util.BitSet;
@@ -80,6 +81,9 @@ public final class Operation {
 
     private static Optional<Objection> objection(NodeResponse response, List<PositionKey> keys)
             throws TidemarkException {
+        if (response.is(ErrorKind.UNSUPPORTED)) {
+            return Optional.empty(); // a node of 0.8.0 objects to nothing
+        }
         BitSet lacking = BitSet.valueOf(response.body()).get(0, keys.size());
         return Optional.ofNullable(response.fields().get(FieldName.OBJECTION))
                 .map(reason -> new Objection(

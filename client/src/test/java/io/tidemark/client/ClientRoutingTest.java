@@ -1,6 +1,5 @@
 package io.tidemark.client;
 
-import java.time.Duration;
 import static io.tidemark.client.Orders.at;
 import static io.tidemark.client.Orders.key;
 import static io.tidemark.client.ScriptedCluster.LONG;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,7 +54,10 @@ class ClientRoutingTest {
     @Test
     void aNodeOfAnUnsupportedReleaseGetsNoRequest() throws Exception {
         n1.version = "0.7.0";
-        try (TidemarkClient client = TidemarkClient.builder().servers(n1.address()).deadline(Duration.ofSeconds(2)).build()) {
+        try (TidemarkClient client = TidemarkClient.builder()
+                .servers(n1.address())
+                .deadline(Duration.ofSeconds(2))
+                .build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1)))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("Upgrade all nodes to 0.8.0 first");

@@ -1,17 +1,17 @@
 package io.tidemark.client;
 
-import io.tidemark.core.version.BuildVersion;
-import io.tidemark.core.protocol.FieldName;
 import io.tidemark.client.ScriptedNode.Behaviour;
 import io.tidemark.client.ScriptedNode.Peer;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.version.BuildVersion;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -152,7 +152,8 @@ final class ScriptedMember implements AutoCloseable {
                 0,
                 List.of(new Member("n1", "127.0.0.1:1", "", true), new Member("n2", "127.0.0.1:2", "", true)),
                 List.of());
-        peer.send(RemotingCommand.response(request, 0, null, ExtFields.of(FieldName.VERSION, version), status.encode()));
+        peer.send(
+                RemotingCommand.response(request, 0, null, ExtFields.of(FieldName.VERSION, version), status.encode()));
     }
 
     @Override

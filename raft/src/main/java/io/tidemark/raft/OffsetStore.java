@@ -134,7 +134,7 @@ public interface OffsetStore {
      * Starts a copy of the table. The node catches up with every write acknowledged before the call, saves a snapshot,
      * and returns the first part of the snapshot file.
      */
-    void beginCopy( SnapshotPartListener listener);
+    void beginCopy(SnapshotPartListener listener);
 
     /**
      * Reads another part of a snapshot whose copy was started on this node.
@@ -142,7 +142,7 @@ public interface OffsetStore {
      * @param revision the snapshot's revision
      * @param from the byte offset of the part in the file
      */
-    void continueCopy(long revision, long from,  SnapshotPartListener listener);
+    void continueCopy(long revision, long from, SnapshotPartListener listener);
 
     /** Returns this node's view of itself and its cluster. Uses cached values and never blocks. */
     StoreStatus status();

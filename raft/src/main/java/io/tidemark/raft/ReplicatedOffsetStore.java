@@ -121,7 +121,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void commit(OffsetCommit commit, CommitListener listener) {
-        
+
         if (parts.leadership.view().isLeader() && parts.diskSpace.logDiskLow()) {
             listener.failed(parts.logDiskFull);
             return;
@@ -183,7 +183,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void change(TableChange change, ChangeListener listener) {
-        
+
         change(change, listener, batcher.deadlineFromNow());
     }
 
@@ -227,7 +227,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void query(OffsetQuery query, QueryListener listener) {
-        
+
         long deadlineNanos = reads.deadlineFromNow();
         PendingRead read = query.takeOver()
                 ? new TakeOverRead(query, listener, deadlineNanos, takeOvers)
@@ -243,9 +243,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     @Override
     public void readClaim(String broker, ReadListener<Optional<Claim>> listener) {
         reads.submit(new SmallRead<>(
-                view -> Optional.ofNullable(view.claimOrRemainder(broker)),
-                listener,
-                reads.deadlineFromNow()));
+                view -> Optional.ofNullable(view.claimOrRemainder(broker)), listener, reads.deadlineFromNow()));
     }
 
     @Override
@@ -337,12 +335,12 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     @Override
-    public void beginCopy( SnapshotPartListener listener) {
+    public void beginCopy(SnapshotPartListener listener) {
         // The linearizable read makes this node catch up with every write that any node has acknowledged.
         readAll(ReadConsistency.LINEARIZABLE, new TableListener() {
             @Override
             public void completed(FrozenOffsets table) {
-                
+
                 snapshots.saveForCopy(new SnapshotListener() {
                     @Override
                     public void saved(long revision) {
@@ -370,8 +368,8 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     @Override
-    public void continueCopy(long revision, long from,  SnapshotPartListener listener) {
-        snapshots.copies().read(revision, from,  listener);
+    public void continueCopy(long revision, long from, SnapshotPartListener listener) {
+        snapshots.copies().read(revision, from, listener);
     }
 
     @Override

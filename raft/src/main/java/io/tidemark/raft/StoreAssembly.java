@@ -1,6 +1,5 @@
 package io.tidemark.raft;
 
-import io.tidemark.core.version.BuildVersion;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -9,6 +8,7 @@ import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.report.NodeWarnings;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.admin.ElectionTimerWatch;
 import io.tidemark.raft.admin.FormatCompatibility;
@@ -181,8 +181,7 @@ final class StoreAssembly {
         watches = resources.add(new Watches(table, PARKED_WATCHES_MAX));
         groupWatches = resources.add(new Watches(table, PARKED_GROUP_WATCHES_MAX));
         feedWatches = resources.add(new Watches(table, PARKED_WATCHES_MAX));
-        channels =
-                new PeerChannels(rpc, groupId, members::addresses,  executor("tidemark-channels"));
+        channels = new PeerChannels(rpc, groupId, members::addresses, executor("tidemark-channels"));
         reads = new ReadIndexGate(
                 ReadIndexGate.Asker.of(localMember.node()),
                 table,
@@ -201,8 +200,7 @@ final class StoreAssembly {
                 peers::isSick,
                 handovers,
                 peers.clock()::nowMillis,
-                new FormatCompatibility(
-                        identity.initialFormatLevel()),
+                new FormatCompatibility(identity.initialFormatLevel()),
                 Duration.ofMillis(settings.electionTimeoutMillis() + settings.electionJitterMillis()));
         snapshots = resources.add(new NodeSnapshots(
                 settings,
@@ -223,8 +221,7 @@ final class StoreAssembly {
                 settings,
                 identity.clusterId(),
                 table,
-                listener -> reads.submit(
-                        new SmallRead<>( OffsetView::summary, listener, reads.deadlineFromNow())),
+                listener -> reads.submit(new SmallRead<>(OffsetView::summary, listener, reads.deadlineFromNow())),
                 channels,
                 peers.clock()::nowMillis,
                 host.troubles())));
@@ -274,7 +271,7 @@ final class StoreAssembly {
     /** Loads the stored state, joins the Raft group and starts the background work. */
     void start() throws StoreStartException {
         peers.requireSupported(IdentitySettings.of(settings).peers().values());
- diskSpace.start();
+        diskSpace.start();
         rpc.watchSite(groupId, () -> BrokerPace.isLargeSite(table));
         ElectionTimerWatch electionTimer = new ElectionTimerWatch(members, leadership);
         leadership.watch(this::leadershipChanged);
@@ -371,9 +368,10 @@ final class StoreAssembly {
                                         .filter(rpc::isUnreachable)
                                         .toList(),
                                 handovers.report())
-                        .withLogUnwritable(diskSpace.logDiskLow() || host.troubles().isReported(LogStallWatch.TROUBLE))
-.withVersion(BuildVersion.CURRENT)
-.withLastAddress(
+                        .withLogUnwritable(
+                                diskSpace.logDiskLow() || host.troubles().isReported(LogStallWatch.TROUBLE))
+                        .withVersion(BuildVersion.CURRENT)
+                        .withLastAddress(
                                 addressRecord.last().map(Object::toString).orElse(""))));
     }
 
@@ -407,7 +405,7 @@ final class StoreAssembly {
     private List<String> warnings() {
         List<String> lines = new ArrayList<>(host.troubles().lines());
         peers.clock().warning().ifPresent(lines::add);
-peers.releaseWarning().ifPresent(lines::add);
+        peers.releaseWarning().ifPresent(lines::add);
         if (diskSpace.logDiskLow()) {
             lines.add(logDiskFull.remark());
         } else if (diskSpace.logDiskFilling()) {

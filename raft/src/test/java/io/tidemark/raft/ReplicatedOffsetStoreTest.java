@@ -114,7 +114,7 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
 
     private String backUp(String node) {
         CompletableFuture<String> result = new CompletableFuture<>();
-        store(node).beginCopy( new SnapshotPartListener() {
+        store(node).beginCopy(new SnapshotPartListener() {
             @Override
             public void read(long revision, long fileBytes, byte[] part) {
                 result.complete("read revision=" + revision);

@@ -223,7 +223,8 @@ final class NodeProcess {
     private void startServing(OpenStore open, StartingStore store, String brokerName) throws InterruptedException {
         BrokerNameCheck check = new BrokerNameCheck(brokerName, open.store(), ending);
         FormatRaise raise = new FormatRaise(open.store(), ending);
- try { check.checkLoaded();
+        try {
+            check.checkLoaded();
             store.opened(open.store(), () -> raise.isRaised() ? check.whyNotYet() : raise.whyNotYet());
             if (check.checkCommitted() && raise.await()) {
                 store.checked(open.history());

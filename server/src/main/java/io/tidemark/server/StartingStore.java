@@ -228,13 +228,13 @@ final class StartingStore implements NodeStore {
     }
 
     @Override
-    public void beginCopy( SnapshotPartListener listener) {
-        trusted.beginCopy( listener);
+    public void beginCopy(SnapshotPartListener listener) {
+        trusted.beginCopy(listener);
     }
 
     @Override
-    public void continueCopy(long revision, long from,  SnapshotPartListener listener) {
-        trusted.continueCopy(revision, from,  listener);
+    public void continueCopy(long revision, long from, SnapshotPartListener listener) {
+        trusted.continueCopy(revision, from, listener);
     }
 
     @Override
@@ -353,12 +353,12 @@ final class StartingStore implements NodeStore {
         }
 
         @Override
-        public void beginCopy( SnapshotPartListener listener) {
+        public void beginCopy(SnapshotPartListener listener) {
             listener.failed(why.get());
         }
 
         @Override
-        public void continueCopy(long revision, long from,  SnapshotPartListener listener) {
+        public void continueCopy(long revision, long from, SnapshotPartListener listener) {
             listener.failed(why.get());
         }
 

@@ -76,7 +76,7 @@ final class ReportAssembly {
     /** Starts the threads, which end when the replicator stops. */
     void start() {
         if (core.mechanisms.isOn(Mechanism.REPORTS)) {
-            new Reporter(lag, core.connections.get(),  core.replicator::token, core.logger)
+            new Reporter(lag, core.connections.get(), core.replicator::token, core.logger)
                     .start(core.replicator::isStopped);
             cluster.start(core.broker::isRunning, core.replicator::isStopped);
         }

@@ -33,7 +33,7 @@ public final class Reporter {
     private String warned = "";
 
     /** @param claimToken supplies the token of the broker's claim, or 0 if it holds none */
-    public Reporter(LagTracker tracker, Tidemark tidemark,  LongSupplier claimToken, PluginLog logger) {
+    public Reporter(LagTracker tracker, Tidemark tidemark, LongSupplier claimToken, PluginLog logger) {
         this.tracker = tracker;
         this.tidemark = tidemark;
         this.claimToken = claimToken;
@@ -83,7 +83,7 @@ public final class Reporter {
         try {
             send(tracker.pass());
         } catch (IOException e) {
-            
+
             warn("failed", "cannot report the queues, so Tidemark shows no lag; retrying: " + e.getMessage());
         } catch (RuntimeException e) {
             if (!warned.equals("internal")) {

@@ -48,7 +48,7 @@ public enum Diagnosis {
     NOT_PERMITTED(
             "the account may not act for this broker",
             "Add the broker's name to the account's brokers entry on all nodes, in a site with bin/site --brokers."),
-    
+
     NO_SPACE(
             "Tidemark's disk is full, or it has reached a limit",
             "Free disk space on the nodes, or raise the limit that is named. 'tidemark cluster status' shows which."),
@@ -56,7 +56,10 @@ public enum Diagnosis {
             "Tidemark is not ready to serve",
             "Run 'tidemark cluster status'. Start the nodes that are down, or form the cluster if it is new."),
     BUSY("Tidemark is overloaded", "Check the nodes' disks and CPU, and the account's limits."),
-    TOO_OLD("the server is a node of a release before " + NodeIdentity.OLDEST_SUPPORTED + ", or no Tidemark node", "Upgrade the nodes to " + NodeIdentity.OLDEST_SUPPORTED + " first, or stop all nodes and start the new ones. Or correct tidemarkServers."),
+    TOO_OLD(
+            "the server is a node of a release before " + NodeIdentity.OLDEST_SUPPORTED + ", or no Tidemark node",
+            "Upgrade the nodes to " + NodeIdentity.OLDEST_SUPPORTED
+                    + " first, or stop all nodes and start the new ones. Or correct tidemarkServers."),
     OTHER("the request fails", "Check tidemarkServers, the broker's account and the network.");
 
     /** A clause in lower case. */

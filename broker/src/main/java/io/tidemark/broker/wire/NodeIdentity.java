@@ -32,13 +32,14 @@ final class NodeIdentity {
 
     /** The name only lets a node tell its operator which broker it rejects. */
     static Request request(String brokerName) {
- return new Request(NODE_STATUS).field("bname", brokerName);
+        return new Request(NODE_STATUS).field("bname", brokerName);
     }
 
     /** @throws RejectedException if the node is too old, or is starting and belongs to no cluster yet */
     static NodeIdentity decode(Response response, String server) throws ProtocolException, RejectedException {
         if (rank(response.optionalText("version")) < rank(OLDEST_SUPPORTED)) {
-            throw new RejectedException("UNSUPPORTED", server + ": " + Diagnosis.TOO_OLD.cause + ". " + Diagnosis.TOO_OLD.remedy);
+            throw new RejectedException(
+                    "UNSUPPORTED", server + ": " + Diagnosis.TOO_OLD.cause + ". " + Diagnosis.TOO_OLD.remedy);
         }
         String json = response.body().text(response.body().remaining());
         String clusterId = member(json, "clusterId");
@@ -55,7 +56,9 @@ final class NodeIdentity {
     /** Returns a number that rises with each minor release; 0 without a version. */
     private static int rank(String version) {
         Matcher release = RELEASE.matcher(version);
-        return release.lookingAt() ? 1_000 * Integer.parseInt(release.group(1)) + Integer.parseInt(release.group(2)) : 0;
+        return release.lookingAt()
+                ? 1_000 * Integer.parseInt(release.group(1)) + Integer.parseInt(release.group(2))
+                : 0;
     }
 
     /** Returns the first string with this name. The node's own members precede the nested ones, and need no escapes. */

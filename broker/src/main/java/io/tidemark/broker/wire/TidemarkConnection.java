@@ -1,6 +1,5 @@
 package io.tidemark.broker.wire;
 
-import java.util.Objects;
 import io.tidemark.broker.settings.PluginSettings;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -8,6 +7,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,8 @@ public final class TidemarkConnection implements Tidemark, ReplicaSink {
     private static final int REPORT_MEMBER = 11052;
 
     /** Lets a node reject a jar that is too old for it. It is "" outside the jar. */
-    private static final String VERSION = Objects.toString(TidemarkConnection.class.getPackage().getImplementationVersion(), "");
+    private static final String VERSION =
+            Objects.toString(TidemarkConnection.class.getPackage().getImplementationVersion(), "");
 
     private final Cluster cluster;
     private final String brokerName;

@@ -65,8 +65,7 @@ final class Finale {
         play(Event.Kind.TIDEMARK_UP.with(0), Event.Kind.RESUME.with(0), Event.Kind.REJOIN.with(0));
         world.stop(world.otherHost);
         world.completeRestartOfEpochs();
-        boolean upgrades = world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES
-                ;
+        boolean upgrades = world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES;
         if (upgrades) {
             world.tidemark.upgrade();
         }

@@ -131,7 +131,7 @@ final class Pledges {
                         forecast,
                         host.name,
                         peers,
-                        null,
+                        List.of(),
                         Map.of(),
                         Map.of(),
                         null,

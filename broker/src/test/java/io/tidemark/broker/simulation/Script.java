@@ -23,9 +23,8 @@ record Script(Setup setup, List<Event> events) {
         // Without lineages, the plug-in is only as safe as the release that has none.
         boolean mixesReleases = worst == Event.Severity.FAULT && random.nextInt(6) == 0;
         Setup.Replication replication = List.of(Setup.Replication.values()).get(Math.min(random.nextInt(5), 3));
-        Setup.Nodes nodes = mixesReleases && random.nextInt(3) == 0
-                ? Setup.Nodes.WITHOUT_LINEAGES
-                :  Setup.Nodes.CURRENT;
+        Setup.Nodes nodes =
+                mixesReleases && random.nextInt(3) == 0 ? Setup.Nodes.WITHOUT_LINEAGES : Setup.Nodes.CURRENT;
         Setup setup = new Setup(
                 replication,
                 replication == Setup.Replication.NONE ? 0 : random.nextInt(4) == 0 ? 2 : 1,

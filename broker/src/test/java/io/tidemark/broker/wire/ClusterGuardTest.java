@@ -1,7 +1,5 @@
 package io.tidemark.broker.wire;
 
-import io.tidemark.core.version.Releases;
-import io.tidemark.core.protocol.FieldName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -9,10 +7,12 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.core.protocol.ClaimResponseHeader;
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.version.Releases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +75,9 @@ class ClusterGuardTest {
         version = "0.7.0";
         startNodes("A");
 
-        assertThatIOException().isThrownBy(() -> note(startBroker())).withMessageContaining("Upgrade the nodes to " + Releases.OLDEST_SUPPORTED + " first");
+        assertThatIOException()
+                .isThrownBy(() -> note(startBroker()))
+                .withMessageContaining("Upgrade the nodes to " + Releases.OLDEST_SUPPORTED + " first");
         assertThat(noted).isEmpty();
     }
 
@@ -173,7 +175,8 @@ class ClusterGuardTest {
                 noted.add(cluster);
             }
             byte[] body = request.code() == RequestCode.NODE_STATUS ? status : new byte[] {1, 0};
-            return RemotingFrameCodec.encode(RemotingCommand.response(request, 0, null, claim.toFields().with(FieldName.VERSION, version), body));
+            return RemotingFrameCodec.encode(RemotingCommand.response(
+                    request, 0, null, claim.toFields().with(FieldName.VERSION, version), body));
         };
     }
 

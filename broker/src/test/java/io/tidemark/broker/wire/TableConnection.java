@@ -165,7 +165,7 @@ public abstract class TableConnection implements Tidemark {
     @Override
     public FeedPage follow(long since, int waitMillis) throws IOException {
         Claim claim = describeClaim();
-        
+
         boolean relist = since == FeedPage.NO_REVISION || since != followedRevision;
         List<Row> changed = new ArrayList<>();
         if (relist || since != revision()) {

@@ -118,9 +118,9 @@ final class BrokersForgetCommand implements Callable<Integer> {
                 }
             }
             deletion.deleteGroups(plan, broker.orElseThrow(), reason, undo);
-            
-                // Drops the positions' lineage too, so that the broker keeps its own offsets if it ever returns.
-                ChangeAnswer unused = client.operation(reason.text()).forgetBroker(name);
+
+            // Drops the positions' lineage too, so that the broker keeps its own offsets if it ever returns.
+            ChangeAnswer unused = client.operation(reason.text()).forgetBroker(name);
         }
     }
 

@@ -48,14 +48,14 @@ final class ClusterUpgradeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
-        FormatLevelsBody levels = servers.askLeader(TidemarkConnection::formatLevels)
-                .orElseThrow();
+        FormatLevelsBody levels =
+                servers.askLeader(TidemarkConnection::formatLevels).orElseThrow();
         print(levels);
         int target =
                 levels.members().stream().mapToInt(Member::formatLevelMax).max().orElse(0);
         if (target <= levels.formatLevel()) {
-            terminal.say(
-                    "The cluster is at format level " + levels.formatLevel() + ", the highest that its nodes support. There is nothing to do.");
+            terminal.say("The cluster is at format level " + levels.formatLevel()
+                    + ", the highest that its nodes support. There is nothing to do.");
             return ExitCode.DONE;
         }
         terminal.say("The cluster is at format level " + levels.formatLevel() + ". At level " + target

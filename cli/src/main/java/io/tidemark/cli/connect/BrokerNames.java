@@ -2,7 +2,6 @@ package io.tidemark.cli.connect;
 
 import io.tidemark.client.GroupFilter;
 import io.tidemark.client.NoPermissionException;
-import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.RowKey;
@@ -45,12 +44,6 @@ final class BrokerNames {
 
     /** Saves reading the whole table for a broker without the plug-in. */
     private static boolean listsGroupOn(TidemarkClient client, String name) throws TidemarkException {
-        try {
-            return !client.lag()
-                    .groups(GroupFilter.all().onBroker(name).limit(1))
-                    .isEmpty();
-        } catch (RefusedException olderNode) {
-            return false;
-        }
+        return !client.lag().groups(GroupFilter.all().onBroker(name).limit(1)).isEmpty();
     }
 }

@@ -128,8 +128,7 @@ public final class BackupCommand implements Callable<Integer> {
             client.confirmBackup(supplied.node(), supplied.revision());
         } catch (TidemarkException e) {
             terminal.say(
-                    "Warning: the backup is good, but the alert on old backups does not count it: "
-                            + e.getMessage());
+                    "Warning: the backup is good, but the alert on old backups does not count it: " + e.getMessage());
         }
     }
 

@@ -4,7 +4,6 @@ import io.tidemark.client.GroupDescription;
 import io.tidemark.client.GroupLagDescription;
 import io.tidemark.client.GroupPosition;
 import io.tidemark.client.ReadOptions;
-import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import java.time.Instant;
@@ -16,19 +15,16 @@ import java.util.Optional;
 /**
  * A group's positions, each with its own time of last move.
  *
- * @param lag the status and lag; empty if the group has no positions or the node is too old to report them
+ * @param lag the status and lag; empty if the group has no positions
  */
 public record GroupView(GroupDescription description, Optional<GroupLagDescription> lag) {
 
-    /** Reads a group. A node that does not report lag has one time of last move per topic. */
+    /** Reads a group. */
     public static GroupView read(TidemarkClient client, String name, ReadOptions how) throws TidemarkException {
         GroupDescription plain = client.describeGroup(name, how);
-        Optional<GroupLagDescription> lag;
-        try {
-            lag = plain.positions().isEmpty() ? Optional.empty() : client.lag().group(name, how);
-        } catch (RefusedException olderNode) {
-            lag = Optional.empty();
-        }
+        Optional<GroupLagDescription> lag =
+                plain.positions().isEmpty() ? Optional.empty() : client.lag().group(name, how);
+
         return new GroupView(lag.map(found -> join(plain, found)).orElse(plain), lag);
     }
 

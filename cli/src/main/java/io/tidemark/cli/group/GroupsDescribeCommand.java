@@ -83,11 +83,7 @@ final class GroupsDescribeCommand implements Callable<Integer> {
             leftOut.ifPresent(terminal::say);
             return ExitCode.DONE;
         }
-        if (!(options.isPlain() && idle == null) && !group.positions().isEmpty()) {
-            throw new CommandFailedException(
-                    ExitCode.FAILED,
-                    "the node is too old to filter or sort. Upgrade the nodes, or leave out those options.");
-        }
+
         try (PositionRows rows = new PositionRows(output, terminal, group.revision())) {
             for (GroupPosition position : group.positions()) {
                 rows.found(position);

@@ -13,7 +13,6 @@ import io.tidemark.cli.plan.GroupSelection;
 import io.tidemark.client.GroupFilter;
 import io.tidemark.client.GroupLag;
 import io.tidemark.client.GroupSummary;
-import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import java.io.IOException;
@@ -70,19 +69,11 @@ final class GroupsListCommand implements Callable<Integer> {
     }
 
     private WatchOption.Print read(TidemarkClient client, GroupFilter filter) throws TidemarkException {
-        try {
-            List<GroupLag> groups = selection.list(client, terminal, filter).stream()
-                    .filter(group -> options.admits(ShownStatus.of(group)))
-                    .toList();
-            Optional<String> leftOut = Site.leftOut(client);
-            return () -> printWithLag(groups, leftOut);
-        } catch (RefusedException olderNode) {
-            if (!options.isPlain() || selection.isGiven()) {
-                throw olderNode;
-            }
-            List<GroupSummary> groups = client.listGroups();
-            return () -> printWithoutLag(groups);
-        }
+        List<GroupLag> groups = selection.list(client, terminal, filter).stream()
+                .filter(group -> options.admits(ShownStatus.of(group)))
+                .toList();
+        Optional<String> leftOut = Site.leftOut(client);
+        return () -> printWithLag(groups, leftOut);
     }
 
     private int printWithLag(List<GroupLag> groups, Optional<String> leftOut) throws IOException {
@@ -107,15 +98,6 @@ final class GroupsListCommand implements Callable<Integer> {
         if (partial > 0) {
             terminal.say("The lag of " + ChangePlan.count(partial, "group") + " leaves out queues that no broker has"
                     + " reported. 'tidemark groups describe' shows which.");
-        }
-        return ExitCode.DONE;
-    }
-
-    private int printWithoutLag(List<GroupSummary> groups) throws IOException {
-        try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
-            for (GroupSummary group : groups) {
-                rows.row(cells(group).toArray());
-            }
         }
         return ExitCode.DONE;
     }

@@ -63,11 +63,6 @@ final class LagOptions {
             description = "name (the default), lag (largest first) or worst (by status, then by lag).")
     private Sort sort = Sort.name;
 
-    /** Returns whether no option changes the result, so that a node without lag can supply it too. */
-    boolean isPlain() {
-        return topic.isEmpty() && broker.isEmpty() && statuses.isEmpty() && sort == Sort.name;
-    }
-
     /** Returns the part of the filter that a node applies. The caller must also apply {@link #admits}. */
     GroupFilter groupFilter() {
         GroupFilter filter = GroupFilter.all()

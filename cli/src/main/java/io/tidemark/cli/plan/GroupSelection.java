@@ -94,8 +94,8 @@ public final class GroupSelection {
 
     private Set<String> withoutRunning(TidemarkClient client, List<GroupLag> groups, Terminal terminal)
             throws TidemarkException {
-        Instant since =
-                Instant.ofEpochMilli(Site.read(client, false).report().timeMillis()).minus(idle == null ? RUNNING : idle);
+        Instant since = Instant.ofEpochMilli(Site.read(client, false).report().timeMillis())
+                .minus(idle == null ? RUNNING : idle);
         Map<Boolean, List<String>> byRunning = groups.stream()
                 .collect(Collectors.partitioningBy(
                         group -> mayBeRunning(group) || hasRepeatedCommit(group.summary(), since),

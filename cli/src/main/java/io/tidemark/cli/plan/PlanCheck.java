@@ -3,7 +3,6 @@ package io.tidemark.cli.plan;
 import io.tidemark.client.HistoryEvent.Kind;
 import io.tidemark.client.Objection;
 import io.tidemark.client.Operation;
-import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -23,12 +22,8 @@ public final class PlanCheck {
         List<Objection> objections = new ArrayList<>();
         for (int done = 0; done < moves.size(); ) {
             List<PlannedMove> batch = Batches.next(moves, done, moves.size());
-            Optional<Objection> found;
-            try {
-                found = operation.check(kind, written(batch), removed(batch));
-            } catch (RefusedException nodeOfPreviousRelease) {
-                return Optional.empty();
-            }
+            Optional<Objection> found = operation.check(kind, written(batch), removed(batch));
+
             if (found.filter(objection -> objection.lacking().isEmpty()).isPresent()) {
                 return found;
             }

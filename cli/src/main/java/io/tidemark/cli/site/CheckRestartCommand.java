@@ -1,11 +1,11 @@
 package io.tidemark.cli.site;
 
-import io.tidemark.core.version.Releases;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.JsonBody;
+import io.tidemark.core.version.Releases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ final class CheckRestartCommand implements Callable<Integer> {
             Boolean voter,
             Boolean reachable,
             Long behind,
-            
+
             @Nullable String log) {
         Member {
             Objects.requireNonNull(name, "name");

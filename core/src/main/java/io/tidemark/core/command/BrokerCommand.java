@@ -17,5 +17,4 @@ public sealed interface BrokerCommand extends Command, Decided
     default BrokerRows rows() {
         return BrokerRows.none(broker());
     }
-
 }

@@ -59,5 +59,4 @@ public record BrokerWrite(
     public int formatLevel() {
         return hasLineage() || observing ? FormatLevel.LINEAGE : FormatLevel.CLAIMS;
     }
-
 }

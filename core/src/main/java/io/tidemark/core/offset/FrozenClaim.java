@@ -30,5 +30,4 @@ public final class FrozenClaim {
         }
         return hash;
     }
-
 }

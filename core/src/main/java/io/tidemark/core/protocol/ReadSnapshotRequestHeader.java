@@ -31,7 +31,6 @@ public record ReadSnapshotRequestHeader(long revision, long from, long formatLev
         if (revision != NEW) {
             fields.add(FieldName.REVISION, revision).add(FieldName.FROM, from);
         }
-        return fields.add(FieldName.FORMAT_LEVEL_MAX, formatLevelMax)
-                .build();
+        return fields.add(FieldName.FORMAT_LEVEL_MAX, formatLevelMax).build();
     }
 }

@@ -224,7 +224,16 @@ public final class RequestCode {
     /** Returns whether only the broker plug-in sends requests with this code. */
     public static boolean isOfBrokerPlugin(int code) {
         return switch (code) {
-            case DESCRIBE_CLAIM, CLAIM_BROKER, NOTE_BROKER, WRITE_BROKER_OFFSETS, ADVANCE_BROKER_OFFSETS, LIST_BROKER_OFFSETS, WATCH_BROKER, FOLLOW_BROKER, REPORT_MEMBER, REPORT_QUEUES -> true;
+            case DESCRIBE_CLAIM,
+                    CLAIM_BROKER,
+                    NOTE_BROKER,
+                    WRITE_BROKER_OFFSETS,
+                    ADVANCE_BROKER_OFFSETS,
+                    LIST_BROKER_OFFSETS,
+                    WATCH_BROKER,
+                    FOLLOW_BROKER,
+                    REPORT_MEMBER,
+                    REPORT_QUEUES -> true;
             default -> false;
         };
     }

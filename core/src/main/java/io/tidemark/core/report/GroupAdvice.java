@@ -85,7 +85,9 @@ public final class GroupAdvice {
         Map<Finding, List<Position>> findings = queues.stream()
                 .filter(queue -> queue.cause() != null)
                 .collect(Collectors.groupingBy(
-                        queue -> new Finding(Objects.toString(queue.cause(), ""), queue.topic()), LinkedHashMap::new, Collectors.toList()));
+                        queue -> new Finding(Objects.toString(queue.cause(), ""), queue.topic()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         if (summary.causes() != null) {
             summary.causes()
                     .forEach((cause, topics) ->

@@ -20,10 +20,14 @@ public final class Releases {
 
     /** Words the rejection of a node, such as {@code node=n2}, whose release is not supported. */
     public static String nodeTooOld(String node) {
-        return node + " runs a release of Tidemark before " + OLDEST_SUPPORTED + ". Upgrade all nodes to " + OLDEST_SUPPORTED + " first, or stop all nodes and start the new ones";
+        return node + " runs a release of Tidemark before " + OLDEST_SUPPORTED + ". Upgrade all nodes to "
+                + OLDEST_SUPPORTED + " first, or stop all nodes and start the new ones";
     }
 
     private static int[] numbers(String version) {
-        return NUMBER.matcher(version).results().mapToInt(number -> Integer.parseInt(number.group())).toArray();
+        return NUMBER.matcher(version)
+                .results()
+                .mapToInt(number -> Integer.parseInt(number.group()))
+                .toArray();
     }
 }

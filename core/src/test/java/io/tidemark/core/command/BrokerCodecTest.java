@@ -30,8 +30,7 @@ class BrokerCodecTest {
         return EntryBytes.withChecksum(EntryBytes.ofHex("544d 01" + type + "0000018bcfe5687b" + body));
     }
 
-    private static void assertEncodedAs(Command command,  String type, String body)
-            throws CommandFormatException {
+    private static void assertEncodedAs(Command command, String type, String body) throws CommandFormatException {
         byte[] entry = entry(type, body);
         assertThat(CommandCodec.encode(command)).isEqualTo(entry);
         assertThat(CommandCodec.decode(entry)).usingRecursiveComparison().isEqualTo(command);

@@ -38,7 +38,8 @@ class AdministrationHeadersTest {
 
     @Test
     void snapshotRequestHasBothRevisionAndFromOrNeither() {
-        assertThat(ReadSnapshotRequestHeader.from(ExtFields.EMPTY)).isEqualTo(new ReadSnapshotRequestHeader(ReadSnapshotRequestHeader.NEW, 0, Long.MAX_VALUE));
+        assertThat(ReadSnapshotRequestHeader.from(ExtFields.EMPTY))
+                .isEqualTo(new ReadSnapshotRequestHeader(ReadSnapshotRequestHeader.NEW, 0, Long.MAX_VALUE));
         assertThatThrownBy(() -> ReadSnapshotRequestHeader.from(ExtFields.of("from", "0")))
                 .hasMessage("revision is missing");
         assertThatThrownBy(() -> ReadSnapshotRequestHeader.from(ExtFields.of("revision", "0")))

@@ -9,7 +9,8 @@ class NodeWarningsTest {
 
     @Test
     void aDiskThatIsFillingUpIsNotFull() {
-        assertThat(NodeWarnings.isLogDiskFull(List.of(NodeWarnings.logDiskFilling(20, 16, "/d")))).isFalse();
+        assertThat(NodeWarnings.isLogDiskFull(List.of(NodeWarnings.logDiskFilling(20, 16, "/d"))))
+                .isFalse();
     }
 
     @Test

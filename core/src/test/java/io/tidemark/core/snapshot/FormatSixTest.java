@@ -72,7 +72,6 @@ class FormatSixTest {
 
         OffsetTable loaded = new OffsetSnapshotLoader().load(write(table)).table();
         assertThat(loaded.claims()).extracting(Claim::broker).doesNotContain(broker);
-        
 
         loaded.apply(1_001, 9, 0, editor -> editor.putClaim(broker, new Claimant(0, "host:1", 1, false), 0));
         assertThat(loaded.claims())
@@ -94,8 +93,6 @@ class FormatSixTest {
 
         Files.writeString(file, CorruptSnapshotTest.withChecksum(text.replace("\"observing\":1,", "")));
         assertThatThrownBy(() -> new OffsetSnapshotLoader().load(file)).hasMessageContaining("tableHash");
-
-        
     }
 
     @Test

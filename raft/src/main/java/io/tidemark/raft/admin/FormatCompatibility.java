@@ -14,8 +14,8 @@ public record FormatCompatibility(int initialLevel) {
     /** Returns why a node must not be added or promoted; empty if it may be. */
     Optional<AdminResult> rejection(String nodeId, PeerStateReply state) {
         if (!state.isSupported()) {
-            return Optional.of(AdminResult.rejected("node=" + nodeId + " runs a release of Tidemark before " + Releases.OLDEST_SUPPORTED
-                    + "; install the release that the other nodes run"));
+            return Optional.of(AdminResult.rejected("node=" + nodeId + " runs a release of Tidemark before "
+                    + Releases.OLDEST_SUPPORTED + "; install the release that the other nodes run"));
         }
         // No log entry holds the initial level, so a node that did not record it when it joined would never reach it.
         if (state.formatLevel() < initialLevel) {

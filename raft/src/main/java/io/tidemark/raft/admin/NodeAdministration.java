@@ -1,8 +1,8 @@
 package io.tidemark.raft.admin;
 
-import io.tidemark.core.offset.FormatLevel;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.entity.PeerId;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.AdminListener;
 import io.tidemark.raft.AdminRequest;
 import io.tidemark.raft.AdminRequest.AddMember;
@@ -93,12 +93,9 @@ public final class NodeAdministration implements AutoCloseable {
                 transfer::handOver,
                 formats,
                 () -> leadership.view().term());
-        
+
         return new NodeAdministration(
-                leadership,
-                membership,
-                transfer,
-                new AutomaticHandover(members, group, transfer, askPeer, history));
+                leadership, membership, transfer, new AutomaticHandover(members, group, transfer, askPeer, history));
     }
 
     public void submit(AdminRequest request, AdminListener listener) {
@@ -157,7 +154,8 @@ public final class NodeAdministration implements AutoCloseable {
         } else if (request instanceof RemoveMember remove) {
             return membership.remove(remove.nodeId());
         } else if (request instanceof UpgradeCluster) {
-            return AdminResult.done("there is nothing to do: nodes raise the cluster to format level " + FormatLevel.NEWEST + " when they start");
+            return AdminResult.done("there is nothing to do: nodes raise the cluster to format level "
+                    + FormatLevel.NEWEST + " when they start");
         } else if (request instanceof ReplaceMember replace) {
             return membership.replace(replace.nodeId());
         } else if (request instanceof TransferLeadership move) {

@@ -36,7 +36,7 @@ public final class ClusterClock {
     /** @param clockMillis what the member's clock showed */
     synchronized void heard(PeerId member, long clockMillis, long askedMillis, List<PeerId> members) {
         long roundTrip = monotonicMillis.getAsLong() - askedMillis;
-        if ( roundTrip <= ROUND_TRIP_MILLIS_MAX) {
+        if (roundTrip <= ROUND_TRIP_MILLIS_MAX) {
             leads.put(member, clockMillis - askedMillis - roundTrip / 2);
         }
         leads.keySet().retainAll(members);

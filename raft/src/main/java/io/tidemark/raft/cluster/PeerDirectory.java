@@ -1,16 +1,16 @@
 package io.tidemark.raft.cluster;
 
-import io.tidemark.raft.start.OldPeerException;
-import io.tidemark.core.version.Releases;
-import java.util.Collection;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.version.Releases;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.rpc.PeerStateRequest;
 import io.tidemark.raft.rpc.RaftRpc;
+import io.tidemark.raft.start.OldPeerException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,8 +170,7 @@ public final class PeerDirectory {
     public boolean isSick(PeerId member) {
         Heard last = heard.get(member);
         return last != null
-                && (last.state().cannotReach(members.self())
-                        || last.state().isLogUnwritable());
+                && (last.state().cannotReach(members.self()) || last.state().isLogUnwritable());
     }
 
     /** Returns whether a majority of the voters has last reported that it cannot connect to this node. */

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * most one of them to stand. Thread-safe.
  *
  * <p>The vote itself is Raft's, and reads use no lease, so a wrong decision costs an election but no data. In any doubt
- * nothing happens here, and the timer decides. 
+ * nothing happens here, and the timer decides.
  */
 public final class EarlyElection implements LeaderConnection.Listener {
 

@@ -22,7 +22,7 @@ public final class SmallRead<T> implements PendingRead {
      *
      * @param reader runs under the table's lock
      */
-    public SmallRead( Function<OffsetView, T> reader, ReadListener<T> listener, long deadlineNanos) {
+    public SmallRead(Function<OffsetView, T> reader, ReadListener<T> listener, long deadlineNanos) {
         this.reader = reader;
         this.listener = listener;
         this.deadlineNanos = deadlineNanos;
@@ -46,8 +46,8 @@ public final class SmallRead<T> implements PendingRead {
 
     @Override
     public void respond(OffsetTable table) {
-        
-            listener.completed(revision, Objects.requireNonNull(result));
+
+        listener.completed(revision, Objects.requireNonNull(result));
     }
 
     @Override

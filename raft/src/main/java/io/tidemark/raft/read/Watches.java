@@ -80,16 +80,14 @@ public final class Watches implements AutoCloseable {
     /** Creates a watch of a broker's unseen changes, which starts when its {@link Pending#firstRead} completes. */
     public Pending<BrokerChanges> ofBroker(
             String broker, long since, Duration wait, ReadListener<BrokerChanges> listener) {
-        Query<BrokerChanges> query =
-                new Query<>(view -> view.changes(broker, since), BrokerChanges::isEmpty);
+        Query<BrokerChanges> query = new Query<>(view -> view.changes(broker, since), BrokerChanges::isEmpty);
         return new Pending<>(broker, query, wait, listener);
     }
 
     /** Creates a watch of all changes of a broker, which starts when its {@link Pending#firstRead} completes. */
     public Pending<BrokerUpdate> ofFeed(
             BrokerFeeds feeds, String broker, long since, Duration wait, ReadListener<BrokerUpdate> listener) {
-        Query<BrokerUpdate> query =
-                new Query<>(view -> feeds.read(broker, since, view), BrokerUpdate::isEmpty);
+        Query<BrokerUpdate> query = new Query<>(view -> feeds.read(broker, since, view), BrokerUpdate::isEmpty);
         return new Pending<>(broker, query, wait, listener);
     }
 
@@ -210,7 +208,7 @@ public final class Watches implements AutoCloseable {
                     listener.failed(failure);
                 }
             };
-            return new SmallRead<>( OffsetView::summary, start, deadlineNanos);
+            return new SmallRead<>(OffsetView::summary, start, deadlineNanos);
         }
 
         @Override
@@ -293,7 +291,7 @@ public final class Watches implements AutoCloseable {
     }
 
     /** What a watch reads under the table's lock, and whether a result means that the watch goes on waiting. */
-    private record Query<T>( Function<OffsetView, T> reader, Predicate<T> isNothing) {}
+    private record Query<T>(Function<OffsetView, T> reader, Predicate<T> isNothing) {}
 
     private record Result<T>(long revision, T changes) {}
 }

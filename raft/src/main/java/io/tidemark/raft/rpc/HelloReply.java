@@ -30,10 +30,8 @@ public final class HelloReply {
     private String learners = "";
     private String known = "";
 
-    
     private int formatLevel = FormatLevel.OLDEST;
 
-    
     private boolean formRequested;
 
     /** For {@link MessageSerializer}. */

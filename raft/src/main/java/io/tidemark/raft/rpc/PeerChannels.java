@@ -26,14 +26,10 @@ public final class PeerChannels implements PeerMessages {
      * Creates the channels and starts to serve them.
      *
      * @param members supplies the addresses of the current members; may include this node
-     
+     *
      * @param executor runs the handlers
      */
-    public PeerChannels(
-            RaftRpc rpc,
-            String groupId,
-            Supplier<List<Endpoint>> members,
-            Executor executor) {
+    public PeerChannels(RaftRpc rpc, String groupId, Supplier<List<Endpoint>> members, Executor executor) {
         this.rpc = rpc;
         this.groupId = groupId;
         this.members = members;
@@ -82,7 +78,7 @@ public final class PeerChannels implements PeerMessages {
         if (!rpc.connected(to)) {
             return failed(member, channel, "the node is not connected");
         }
-        
+
         return rpc.send(to, message, ChannelReply.class, timeout)
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenCompose(reply -> reply.failure().isEmpty()

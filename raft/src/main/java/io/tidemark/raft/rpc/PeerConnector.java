@@ -145,7 +145,7 @@ final class PeerConnector extends RpcConnectionFactory {
                 return;
             }
             open.closeFuture().addListener(done -> links.remove(peer, this));
-            open.pipeline().addBefore("decoder", "check", new PeerFrameCheck( System::nanoTime));
+            open.pipeline().addBefore("decoder", "check", new PeerFrameCheck(System::nanoTime));
             // Only this version of this protocol has a checksum. All releases accept it.
             Connection created = new Connection(
                     open,

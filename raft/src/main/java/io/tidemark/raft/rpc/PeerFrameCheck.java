@@ -47,7 +47,7 @@ final class PeerFrameCheck extends ByteToMessageDecoder {
     private long incompleteSinceNanos;
     private boolean rejected;
 
-    PeerFrameCheck( LongSupplier nanoTime) {
+    PeerFrameCheck(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
@@ -61,7 +61,7 @@ final class PeerFrameCheck extends ByteToMessageDecoder {
             return;
         }
         ByteBuf frame = in.slice();
-        
+
         try {
             int length = checkedLength(frame);
             if (length > 0) {

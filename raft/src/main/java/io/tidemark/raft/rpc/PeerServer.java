@@ -65,7 +65,7 @@ final class PeerServer extends RpcServer {
         option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, new ExtendedNettyChannelHandler() {
             @Override
             public List<ChannelHandler> frontChannelHandlers() {
-                return List.of(new Accepting(tls), new PeerProtocolGate(), new PeerFrameCheck( System::nanoTime));
+                return List.of(new Accepting(tls), new PeerProtocolGate(), new PeerFrameCheck(System::nanoTime));
             }
 
             @Override

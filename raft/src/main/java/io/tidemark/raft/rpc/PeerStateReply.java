@@ -1,9 +1,9 @@
 package io.tidemark.raft.rpc;
 
-import io.tidemark.core.version.Releases;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.version.Releases;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
@@ -23,13 +23,10 @@ public final class PeerStateReply {
     private long term;
     private String troubles = "";
 
-    
     private int formatLevelMax = FormatLevel.OLDEST;
 
-    
     private int formatLevel = FormatLevel.OLDEST;
 
-    
     private String lastAddress = "";
 
     private long clockMillis;
@@ -50,8 +47,8 @@ public final class PeerStateReply {
     private String unreachable = "";
 
     private String handovers = "";
- private boolean logUnwritable;
- private String version = "";
+    private boolean logUnwritable;
+    private String version = "";
 
     /** For {@link MessageSerializer}. */
     PeerStateReply() {}
@@ -126,12 +123,12 @@ public final class PeerStateReply {
     }
 
     /** Returns the number of positions up to which the node lets commits fill the table. */
- public long commitPositionsMax() {
+    public long commitPositionsMax() {
         return commitPositionsMax;
     }
 
     /** Returns the heap that the node's table may use. */
- public long tableBytesMax() {
+    public long tableBytesMax() {
         return tableBytesMax;
     }
 

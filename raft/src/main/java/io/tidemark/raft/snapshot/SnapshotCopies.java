@@ -20,7 +20,6 @@ public final class SnapshotCopies implements AutoCloseable {
     /** Accessed only by that thread. */
     private final OpenSnapshots snapshots;
 
-
     private final ScheduledExecutorService thread = Threads.scheduler("snapshot-copies");
 
     SnapshotCopies(OpenSnapshots snapshots) {
@@ -35,10 +34,9 @@ public final class SnapshotCopies implements AutoCloseable {
     }
 
     /** Reads another part of a copy in progress. */
-    public void read(long revision, long from,  SnapshotPartListener listener) {
+    public void read(long revision, long from, SnapshotPartListener listener) {
         run(listener, () -> {
-            OpenSnapshots.Part part =
-                     snapshots.read(revision, from);
+            OpenSnapshots.Part part = snapshots.read(revision, from);
             if (part == null) {
                 listener.failed(new StoreFailure(
                         FailureKind.REFUSED,

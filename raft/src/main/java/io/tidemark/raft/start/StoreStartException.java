@@ -2,7 +2,8 @@ package io.tidemark.raft.start;
 
 /** Thrown when a node cannot start until an operator acts. The message says what is wrong, where, and what to do. */
 public abstract sealed class StoreStartException extends Exception
-        permits OldPeerException, BuildTooOldException,
+        permits OldPeerException,
+                BuildTooOldException,
                 DamagedStorageException,
                 DirectoryFailedException,
                 DirectoryInUseException,

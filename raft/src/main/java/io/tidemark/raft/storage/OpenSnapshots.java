@@ -88,7 +88,7 @@ public final class OpenSnapshots implements AutoCloseable {
      * Reads the part at a byte offset. Returns null if this snapshot is not being copied or the offset is past its end.
      */
     public @Nullable Part read(long revision, long from) throws IOException {
-        
+
         OpenFile file = files.get(revision);
         if (file == null || from >= file.bytes) {
             return null;

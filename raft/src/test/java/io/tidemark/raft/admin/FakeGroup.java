@@ -71,16 +71,18 @@ public final class FakeGroup implements GroupConfiguration {
         states.put(
                 peer,
                 new PeerStateReply(
-                        "group",
-                        name,
-                        Members.address(peer),
-                        "client",
-                        applied,
-                        lacksElectionTimer,
-                        "FOLLOWER",
-                        1,
-                        "",
-                        FormatLevel.NEWEST, FormatLevel.OLDEST).withTableLimits(1, 1));
+                                "group",
+                                name,
+                                Members.address(peer),
+                                "client",
+                                applied,
+                                lacksElectionTimer,
+                                "FOLLOWER",
+                                1,
+                                "",
+                                FormatLevel.NEWEST,
+                                FormatLevel.OLDEST)
+                        .withTableLimits(1, 1));
     }
 
     /** The node reports what release 0.7.0 does. */
@@ -99,7 +101,8 @@ public final class FakeGroup implements GroupConfiguration {
                         "FOLLOWER",
                         1,
                         "",
-                        FormatLevel.NEWEST, FormatLevel.OLDEST));
+                        FormatLevel.NEWEST,
+                        FormatLevel.OLDEST));
     }
 
     /** Makes the node respond to nothing. */

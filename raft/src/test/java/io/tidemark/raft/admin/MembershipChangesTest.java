@@ -214,8 +214,7 @@ class MembershipChangesTest {
     @Test
     void aNodeWhoseBuildIsTooOldIsNeitherAddedNorPromoted() throws InterruptedException {
         group.runsOldBuild(4);
-        requireRejected(
-                changes.add(member("n4", 4)), "node=n4 runs a release of Tidemark before 0.8.0");
+        requireRejected(changes.add(member("n4", 4)), "node=n4 runs a release of Tidemark before 0.8.0");
         assertThat(group.changes).isEmpty();
 
         group.runs(4);

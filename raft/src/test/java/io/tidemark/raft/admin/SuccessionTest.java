@@ -168,6 +168,7 @@ class SuccessionTest {
     /** Returns a state as 0.8.0 reports it. */
     private static PeerStateReply state(long positionsMax, long bytesMax, String warning) {
         return new PeerStateReply("group", "n", "", "", 1, false, "FOLLOWER", 1, warning, 5, 5)
-                .withTableLimits(positionsMax, bytesMax).withLogUnwritable(warning.equals(FULL));
+                .withTableLimits(positionsMax, bytesMax)
+                .withLogUnwritable(warning.equals(FULL));
     }
 }

@@ -24,7 +24,9 @@ class ClusterClockTest {
             long own, long second, long third, long roundTripMillis, long agreed, @Nullable String warning) {
         ClusterClock clock = new ClusterClock(() -> own * HOUR, () -> roundTripMillis);
         clock.heard(OTHERS.get(0), second * HOUR, 0, OTHERS);
-        clock.heard(OTHERS.get(1), third * HOUR, 0, OTHERS);
+        if (third != 0) {
+            clock.heard(OTHERS.get(1), third * HOUR, 0, OTHERS);
+        }
         assertThat(clock.nowMillis()).isEqualTo(agreed * HOUR);
         assertThat(clock.warning().orElse("none")).contains(warning == null ? "none" : warning);
     }

@@ -1,23 +1,23 @@
 package io.tidemark.raft.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import com.alipay.sofa.jraft.entity.LogId;
-import com.alipay.sofa.jraft.conf.ConfigurationEntry;
-import com.alipay.sofa.jraft.conf.Configuration;
-import io.tidemark.raft.start.OldPeerException;
-import io.tidemark.raft.rpc.PeerStateReply;
-import java.time.Duration;
-import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.rpc.PeerStateRequest;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.rpc.RaftRpc;
+import io.tidemark.raft.start.OldPeerException;
+import io.tidemark.raft.storage.ConfigurationHistory;
 import io.tidemark.testkit.OwnThread;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -40,21 +40,30 @@ class PeerDirectoryTest {
         PeerStateReply state = new PeerStateReply("group", "n2", "", "", 1, false, "FOLLOWER", 1, "", 5, 5);
         try (RaftRpc asking = new RaftRpc(addresses.get(0));
                 RaftRpc asked = new RaftRpc(addresses.get(1))) {
-            asked.serve(PeerStateRequest.class, PeerStateReply.class, Runnable::run, (request, reply) -> reply.accept(state));
+            asked.serve(
+                    PeerStateRequest.class,
+                    PeerStateReply.class,
+                    Runnable::run,
+                    (request, reply) -> reply.accept(state));
             asking.start();
             asked.start();
             Members members = new Members("n1", List.of(member("n1", asking), member("n2", asked)));
             PeerDirectory peers = new PeerDirectory("group", asking, members, () -> 0, Runnable::run);
             List<Endpoint> others = List.of(asked.address());
 
-            await().atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(() -> peers.requireSupported(others))
-                    .isInstanceOf(OldPeerException.class)
-                    .hasMessageContainingAll("node=n2", "Upgrade all nodes to 0.8.0 first"));
-            members.follow(() -> new ConfigurationEntry(new LogId(1, 1), new Configuration(List.of(members.self(), new PeerId(asked.address(), 0))), new Configuration()));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThatThrownBy(() -> peers.requireSupported(others))
+                            .isInstanceOf(OldPeerException.class)
+                            .hasMessageContainingAll("node=n2", "Upgrade all nodes to 0.8.0 first"));
+            Configuration both = new Configuration(List.of(members.self(), new PeerId(asked.address(), 0)));
+            members.follow(() -> Optional.of(new ConfigurationHistory.Entry(1, both)));
             assertThat(peers.releaseWarning()).get().asString().contains("node=n2");
 
             state.withTableLimits(1, 1);
-            await().atMost(PATIENCE).until(() -> peers.ask(new PeerId(asked.address(), 0)).filter(PeerStateReply::isSupported).isPresent());
+            await().atMost(PATIENCE)
+                    .until(() -> peers.ask(new PeerId(asked.address(), 0))
+                            .filter(PeerStateReply::isSupported)
+                            .isPresent());
             peers.requireSupported(others);
             assertThat(peers.releaseWarning()).isEmpty();
         }

@@ -157,5 +157,4 @@ class WatchesTest {
         parked.forEach(watch -> assertThat(watch.awaitFailure().kind()).isEqualTo(FailureKind.UNAVAILABLE));
         assertThat(watch("a", LONG_WAIT).awaitFailure().kind()).isEqualTo(FailureKind.UNAVAILABLE);
     }
-
 }

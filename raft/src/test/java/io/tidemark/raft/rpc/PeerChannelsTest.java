@@ -35,8 +35,8 @@ class PeerChannelsTest {
 
     @Test
     void deliversMessagesByChannelAndReportsEveryFailure() throws IOException {
-        PeerMessages served = new PeerChannels(server, "group", () -> members,  executor);
-        PeerMessages asking = new PeerChannels(client, "group", () -> members,  executor);
+        PeerMessages served = new PeerChannels(server, "group", () -> members, executor);
+        PeerMessages asking = new PeerChannels(client, "group", () -> members, executor);
         served.serve("next", request -> CompletableFuture.completedFuture(new byte[] {(byte) (request[0] + 1)}));
         server.start();
         client.start();

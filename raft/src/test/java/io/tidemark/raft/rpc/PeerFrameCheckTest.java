@@ -19,8 +19,6 @@ import java.util.Arrays;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class PeerFrameCheckTest {
@@ -96,7 +94,7 @@ class PeerFrameCheckTest {
     }
 
     private EmbeddedChannel channel() {
-        return new EmbeddedChannel(new PeerFrameCheck( () -> nanos));
+        return new EmbeddedChannel(new PeerFrameCheck(() -> nanos));
     }
 
     private static byte[] received(EmbeddedChannel channel) {

@@ -1,10 +1,10 @@
 package io.tidemark.server.access;
 
-import io.tidemark.core.version.Releases;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.version.Releases;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -80,7 +80,7 @@ public final class Lag implements AutoCloseable {
         this.metered = metered;
         this.wallMillis = wallMillis;
         this.nanoClock = nanoClock;
- this.startMillis = wallMillis.getAsLong();
+        this.startMillis = wallMillis.getAsLong();
         this.nextScanNanos = nanoClock.getAsLong();
         this.inbox = new ReportInbox(store, reports, nanoClock);
     }

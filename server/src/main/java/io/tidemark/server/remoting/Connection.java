@@ -1,6 +1,5 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.server.routing.PluginRelease;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -21,6 +20,7 @@ import io.tidemark.server.request.ErrorDelivery;
 import io.tidemark.server.request.ReadBarrier;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.ResponseSink;
+import io.tidemark.server.routing.PluginRelease;
 import io.tidemark.server.routing.RequestRouter;
 import io.tidemark.server.settings.ListenSettings;
 import java.io.IOException;
@@ -145,7 +145,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         openRequests++;
         openRequestBytes += frame.bytes();
         router.route(
-                frame.command(), caller, new RequestExchange(this, quota, frame.command(), frame.bytes()), barrier, plugin);
+                frame.command(),
+                caller,
+                new RequestExchange(this, quota, frame.command(), frame.bytes()),
+                barrier,
+                plugin);
         // Check the connection's limits after every request, because one wake-up of the event loop may read the socket
         // many times. Requests that were already read are processed even if this pauses reading.
         readOrPause();

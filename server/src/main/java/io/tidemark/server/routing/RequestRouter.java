@@ -1,6 +1,5 @@
 package io.tidemark.server.routing;
 
-import io.tidemark.server.access.Rejections;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
@@ -9,6 +8,7 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.access.NoPermissionException;
+import io.tidemark.server.access.Rejections;
 import io.tidemark.server.request.ReadBarrier;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
@@ -71,7 +71,11 @@ public final class RequestRouter {
      * @param barrier orders that connection's reads after its writes
      */
     public void route(
-            RemotingCommand request, Caller connection, RequestExchange exchange, @Nullable ReadBarrier barrier, PluginRelease plugin) {
+            RemotingCommand request,
+            Caller connection,
+            RequestExchange exchange,
+            @Nullable ReadBarrier barrier,
+            PluginRelease plugin) {
         int code = request.code();
         Route route = routes.get(code);
         if (route == null) {

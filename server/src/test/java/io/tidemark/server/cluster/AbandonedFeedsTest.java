@@ -1,7 +1,5 @@
 package io.tidemark.server.cluster;
 
-import io.tidemark.core.version.BuildVersion;
-import io.tidemark.core.protocol.FieldName;
 import static io.tidemark.server.remoting.BrokerSession.rowsOf;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.FollowBrokerRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.WatchResponseHeader;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.wire.RawClient;
@@ -107,7 +107,11 @@ class AbandonedFeedsTest {
     }
 
     private RemotingCommand follow(String broker, long since) {
-        return requests.request(RequestCode.FOLLOW_BROKER, new FollowBrokerRequestHeader(broker, since, 0).toFields().with(FieldName.VERSION, BuildVersion.CURRENT));
+        return requests.request(
+                RequestCode.FOLLOW_BROKER,
+                new FollowBrokerRequestHeader(broker, since, 0)
+                        .toFields()
+                        .with(FieldName.VERSION, BuildVersion.CURRENT));
     }
 
     /** The names are long enough for a response of more than 3 MB. */

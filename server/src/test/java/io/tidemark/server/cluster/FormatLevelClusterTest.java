@@ -1,6 +1,5 @@
 package io.tidemark.server.cluster;
 
-import io.tidemark.testkit.Release;
 import static io.tidemark.server.cluster.Commands.addresses;
 import static io.tidemark.server.cluster.Commands.run;
 import static io.tidemark.server.cluster.Commands.settings;
@@ -18,6 +17,7 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.Release;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** No node serves data below the newest format level, and no backup has a lower one. */
 @Tag("slow")
 class FormatLevelClusterTest {
-    private static final String LEVEL_ONE_BACKUP = Path.of("../core/src/test/resources/golden/consumerOffset-tidemark-1.json")
+    private static final String LEVEL_ONE_BACKUP = Path.of(
+                    "../core/src/test/resources/golden/consumerOffset-tidemark-1.json")
             .toAbsolutePath()
             .toString();
     private static final PositionKey RESTORED = PositionKey.of("", "TopicTest", "CG_order", 0);
@@ -49,8 +50,8 @@ class FormatLevelClusterTest {
         LocalCluster cluster = clusters.create(directory, 1, NodeJvm.prepared());
         ClusterNode node = cluster.form();
         try (TidemarkClient client = cluster.client();
-                RawClient raw = RawClient.connect(
-                        new InetSocketAddress(node.address().host(), node.address().port()))) {
+                RawClient raw = RawClient.connect(new InetSocketAddress(
+                        node.address().host(), node.address().port()))) {
             Patience.untilResponse(() -> client.commit(new Position(RESTORED, 1)));
 
             RemotingCommand backup =
@@ -76,7 +77,8 @@ class FormatLevelClusterTest {
     @Test
     void theFirstUpgradedFollowerRaisesTheLevelAndCanBeRolledBack() throws Exception {
         Set<String> upgraded = ConcurrentHashMap.newKeySet();
-        LocalCluster cluster = clusters.create(directory, 2, MixedBuilds.launcher(Release.predecessor(), directory, upgraded));
+        LocalCluster cluster =
+                clusters.create(directory, 2, MixedBuilds.launcher(Release.predecessor(), directory, upgraded));
         ClusterNode leader = cluster.form();
         ClusterNode follower = cluster.others(leader).get(0);
         cluster.killAll();
@@ -85,9 +87,16 @@ class FormatLevelClusterTest {
         follower.wipe();
         upgraded.add(follower.name());
         follower.start();
-        run("member", "add", follower.name() + "=" + follower.raftAddress(), "--execute", "--server", addresses(List.of(leader)));
+        run(
+                "member",
+                "add",
+                follower.name() + "=" + follower.raftAddress(),
+                "--execute",
+                "--server",
+                addresses(List.of(leader)));
 
-        try (TidemarkClient client = cluster.clientBuilder().servers(follower.address().toString()).build()) {
+        try (TidemarkClient client =
+                cluster.clientBuilder().servers(follower.address().toString()).build()) {
             Patience.untilResponse(() -> client.commit(new Position(OF_LEVEL_TWO, 7)));
         }
         assertThat(cluster.awaitLeader()).isEqualTo(leader);

@@ -68,7 +68,7 @@ class ApiResourcesTest {
 
     @Test
     void brokersAreListedWhileThereIsALeader() throws Exception {
-        assertThat(client.get("/api/v1/brokers").body()).isEqualTo("{\"supported\":false,\"brokers\":[]}");
+        assertThat(client.get("/api/v1/brokers").body()).isEqualTo("{\"supported\":true,\"brokers\":[]}");
         served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "10.0.0.7:10911", 1, false)));
 

@@ -3,6 +3,7 @@ package io.tidemark.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.server.request.BrokerNames;
@@ -20,6 +21,7 @@ class BrokerGaugesTest {
     @BeforeEach
     void claim() {
         metrics.watchBrokers(store, new BrokerNames("broker-a"));
+        store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         store.changeAndWait(TableChange.claim("broker-b", 0, new Claimant(3, "10.0.0.8:10911", 1, false)));
     }
 
@@ -76,6 +78,7 @@ class BrokerGaugesTest {
     @Test
     void onlyTheLatestNoticeHasASeries() {
         assertThat(metrics.scrape()).doesNotContain("notice_age_seconds{");
+        store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
         store.changeAndWait(TableChange.note("broker-b", "other-log", "text"));
         assertThat(metrics.scrape())
                 .contains("tidemark_broker_notice_age_seconds{broker=\"broker-b\",kind=\"other-log\"} ");

@@ -309,8 +309,7 @@ public final class FakeOffsetStore implements NodeStore, AutoCloseable {
 
     @Override
     public void readClaim(String broker, ReadListener<Optional<Claim>> listener) {
-        read(new SmallRead<>(
-                view -> Optional.ofNullable(view.claimOrRemainder(broker)), listener, 0));
+        read(new SmallRead<>(view -> Optional.ofNullable(view.claimOrRemainder(broker)), listener, 0));
     }
 
     @Override
@@ -393,12 +392,12 @@ public final class FakeOffsetStore implements NodeStore, AutoCloseable {
     }
 
     @Override
-    public void beginCopy( SnapshotPartListener listener) {
-        continueCopy(index, 0,  listener);
+    public void beginCopy(SnapshotPartListener listener) {
+        continueCopy(index, 0, listener);
     }
 
     @Override
-    public void continueCopy(long revision, long from,  SnapshotPartListener listener) {
+    public void continueCopy(long revision, long from, SnapshotPartListener listener) {
         ask(() -> {
             StoreFailure why = failure;
             if (why != null) {

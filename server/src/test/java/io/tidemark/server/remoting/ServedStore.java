@@ -1,8 +1,5 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.core.protocol.RequestCode;
-import io.tidemark.core.version.BuildVersion;
-import io.tidemark.core.protocol.FieldName;
 import static io.tidemark.core.protocol.RequestCode.COMMIT_OFFSETS;
 import static io.tidemark.core.protocol.RequestCode.QUERY_CONSUMER_OFFSET;
 import static io.tidemark.core.protocol.RequestCode.UPDATE_CONSUMER_OFFSET;
@@ -10,9 +7,12 @@ import static io.tidemark.core.protocol.RequestCode.UPDATE_CONSUMER_OFFSET;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.QueryConsumerOffsetRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.UpdateConsumerOffsetRequestHeader;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
@@ -157,8 +157,9 @@ public final class ServedStore implements AutoCloseable {
     }
 
     public RemotingCommand request(int code, ExtFields fields, byte[] body) {
-        ExtFields sent = RequestCode.isOfBrokerPlugin(code) ? fields.with(FieldName.VERSION, BuildVersion.CURRENT) : fields;
- return RemotingCommand.request(code, opaque.incrementAndGet(), sent, body);
+        ExtFields sent =
+                RequestCode.isOfBrokerPlugin(code) ? fields.with(FieldName.VERSION, BuildVersion.CURRENT) : fields;
+        return RemotingCommand.request(code, opaque.incrementAndGet(), sent, body);
     }
 
     public RemotingCommand commit(int queueId, long offset) {

@@ -3,6 +3,7 @@ package io.tidemark.server.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.MemberReport.Peer;
@@ -61,6 +62,7 @@ class BrokerMembersTest {
 
     @BeforeEach
     void startAPair() {
+        store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "m:1", 1, false)));
         run(15, "s:1");
     }

@@ -97,7 +97,7 @@ final class Follower {
         }
         if (page.relist) {
             revision = FeedPage.NO_REVISION;
- resumeNanos = environment.nanos() + RELIST_NANOS;
+            resumeNanos = environment.nanos() + RELIST_NANOS;
             return;
         }
         StoredOffsets.collect(page.rows, rows);

@@ -12,7 +12,11 @@ public final class Coverage {
     static final Uncovered PREVIOUS_SECRET = new Uncovered(
             Uncovered.PREVIOUS_SECRET,
             "A replica still signs with its account's previous secret. Revoking that secret would cut it off from Tidemark.",
-            "Give it the new secret first, in a site with brokers/install.", List.of(), List.of(), 0, -1);
+            "Give it the new secret first, in a site with brokers/install.",
+            List.of(),
+            List.of(),
+            0,
+            -1);
 
     private Coverage() {}
 
@@ -27,7 +31,7 @@ public final class Coverage {
                         .thenComparing(MemberReport::address))
                 .toList();
         for (MemberReport report : live) {
-            for (Uncovered found :  report.uncovered()) {
+            for (Uncovered found : report.uncovered()) {
                 byKind.merge(found.kind(), found.withMembers(List.of(report.address())), Coverage::join);
             }
         }
@@ -38,5 +42,4 @@ public final class Coverage {
         return first.withMembers(
                 Stream.concat(first.members().stream(), next.members().stream()).toList());
     }
-
 }

@@ -60,7 +60,7 @@ public record MemberReport(
 
     public MemberReport {
         peers = List.copyOf(peers);
-        uncovered =  List.copyOf(uncovered);
+        uncovered = List.copyOf(uncovered);
         topGroups = Map.copyOf(topGroups);
         neighbours = Map.copyOf(neighbours);
         settings = List.copyOf(settings);
@@ -114,7 +114,7 @@ public record MemberReport(
 
     /** Returns a copy with the exception {@code previous-secret}. A full report has no place for it. */
     public MemberReport withPreviousSecret() {
-        if ( uncovered.size() == ELEMENTS_MAX) {
+        if (uncovered.size() == ELEMENTS_MAX) {
             return this;
         }
         MemberReport marked = with(
@@ -168,7 +168,7 @@ public record MemberReport(
             out.varint(peer.sinceMillis());
         }
         out.varint(uncovered.size() + 1);
- uncovered.forEach(each -> write(out, each));
+        uncovered.forEach(each -> write(out, each));
         if (!(topGroups.isEmpty() && neighbours.isEmpty() && running == null)) {
             out.varint(topGroups.size());
             topGroups.forEach((group, repeats) -> {
@@ -246,8 +246,8 @@ public record MemberReport(
     private static List<Uncovered> readUncovered(BodyReader in) {
         int count = in.index("uncovered", ELEMENTS_MAX + 2) - 1;
         if (count < 0) {
- throw BodyReader.corruption("uncovered=0, expected the number of exceptions plus 1");
- }
+            throw BodyReader.corruption("uncovered=0, expected the number of exceptions plus 1");
+        }
         return elements(
                 count,
                 () -> new Uncovered(

@@ -30,11 +30,11 @@ public record VerdictListBody(List<BrokerCheck> brokers) {
             boolean wouldBeProtected,
             @Nullable Stake stake) {
         Added {
-            uncovered =  List.copyOf(uncovered);
+            uncovered = List.copyOf(uncovered);
         }
 
         BrokerCheck to(BrokerVerdict verdict) {
-            return  new BrokerCheck(verdict, uncovered, wouldBeProtected, stake);
+            return new BrokerCheck(verdict, uncovered, wouldBeProtected, stake);
         }
     }
 

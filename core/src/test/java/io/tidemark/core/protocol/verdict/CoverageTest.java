@@ -21,14 +21,26 @@ class CoverageTest {
         return new Uncovered(kind, "It repeats.", "Fix it.", List.of(), List.of(groups), groups.length, 550);
     }
 
-    private static Heard member(
-            String address, long token, Uncovered... its) {
+    private static Heard member(String address, long token, Uncovered... its) {
         Forecast forecast =
                 new Forecast(Verdict.PROTECTED, "", "", "", token == 0 ? "slave" : "master", token, 0, 9, 0, List.of());
         return new Heard(
                 new MemberReport(
-                        address, 1, 1, false, "full", "0.8.0", "5.5.0", forecast, "", List.of(), List.of(its), Map.of(), Map.of(),
-                        null, List.of()),
+                        address,
+                        1,
+                        1,
+                        false,
+                        "full",
+                        "0.8.0",
+                        "5.5.0",
+                        forecast,
+                        "",
+                        List.of(),
+                        List.of(its),
+                        Map.of(),
+                        Map.of(),
+                        null,
+                        List.of()),
                 0);
     }
 
@@ -76,7 +88,7 @@ class CoverageTest {
         VerdictListBody body = new VerdictListBody(List.of(new BrokerCheck(verdict, List.of(LATE))));
 
         assertThat(VerdictListBody.decode(body.encode())).isEqualTo(body);
-        
+
         assertThatThrownBy(() -> VerdictListBody.decode("{}".getBytes(UTF_8)))
                 .isInstanceOf(InvalidFieldException.class);
     }

@@ -257,7 +257,7 @@ public final class NodeHistory implements History, EntrySubscriber {
 
     @Override
     public HistoryStatus status() {
-        if (settings.isOff() ) {
+        if (settings.isOff()) {
             return new HistoryStatus(HistoryStatus.State.OFF, 0, 0, 0);
         }
         HistoryStore store = writer.store();

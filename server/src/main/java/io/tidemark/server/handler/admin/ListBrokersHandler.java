@@ -42,9 +42,10 @@ public final class ListBrokersHandler implements RequestHandler {
 
             @Override
             public void respond(ScanResponder responder) {
-                responder.succeed(AnswerHeader.success(responder.revision()).toFields(), new BrokerListBody(true, members.states()).encode());
+                responder.succeed(
+                        AnswerHeader.success(responder.revision()).toFields(),
+                        new BrokerListBody(true, members.states()).encode());
             }
         });
     }
-
 }

@@ -1,8 +1,8 @@
 package io.tidemark.server.handler.admin;
 
-import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.AnswerHeader;
+import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -41,17 +41,19 @@ public final class ReadSnapshotHandler implements RequestHandler {
             return;
         }
         if (header.formatLevelMax() < FormatLevel.NEWEST) {
-            exchange.fail(ErrorKind.REFUSED, "formatLevelMax=" + header.formatLevelMax() + ", but a backup has format level "
-                    + FormatLevel.NEWEST + "; take it with the command or client of the nodes' release");
+            exchange.fail(
+                    ErrorKind.REFUSED,
+                    "formatLevelMax=" + header.formatLevelMax() + ", but a backup has format level "
+                            + FormatLevel.NEWEST + "; take it with the command or client of the nodes' release");
             return;
         }
         if (!permits.admit(exchange)) {
             return;
         }
         if (header.revision() == ReadSnapshotRequestHeader.NEW) {
-            store.beginCopy( new Responder(exchange));
+            store.beginCopy(new Responder(exchange));
         } else {
-            store.continueCopy(header.revision(), header.from(),  new Responder(exchange));
+            store.continueCopy(header.revision(), header.from(), new Responder(exchange));
         }
     }
 

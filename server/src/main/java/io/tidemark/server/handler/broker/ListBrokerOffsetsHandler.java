@@ -103,7 +103,7 @@ public final class ListBrokerOffsetsHandler implements RequestHandler {
 
         @Override
         public void respond(ScanResponder responder) {
-            
+
             responder.table().forEachRowOfBrokerAfter(broker, after, this::take);
             responder.succeed(
                     new PageResponseHeader(responder.revision(), false, full).toFields(),

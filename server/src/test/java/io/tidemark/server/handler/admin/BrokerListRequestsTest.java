@@ -11,9 +11,9 @@ import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.Credentials;
 import io.tidemark.client.InvalidRequestException;
 import io.tidemark.client.NoPermissionException;
-import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.ErrorKind;
@@ -75,6 +75,7 @@ class BrokerListRequestsTest {
     }
 
     private void claimTwoBrokers() {
+        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "10.0.0.7:10911", 1, false)));
         served.store.changeAndWait(TableChange.claim("broker-b", 0, new Claimant(0, "10.0.0.8:10911", 2, true)));
     }
@@ -114,6 +115,7 @@ class BrokerListRequestsTest {
 
     @Test
     void aMasterThatHasStoppedCleanlyIsDetachedAtOnce() throws Exception {
+        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "m:1", 1, false)));
         long token = ops.listBrokers().brokers().get(0).token();
         MemberReports reports = new MemberReports();
@@ -128,14 +130,6 @@ class BrokerListRequestsTest {
         BrokerSession.succeeded(new BrokerSession(served, "broker-a", "ops")
                 .call(RequestCode.REPORT_MEMBER, ExtFields.of(FieldName.BROKER_NAME, "broker-a"), report.encode()));
         return ops.listBrokers().brokers().get(0).attached();
-    }
-
-    @Test
-    void belowLevel3TheListIsEmptyAndForgetNamesTheUpgrade() throws Exception {
-        assertThat(ops.listBrokers()).isEqualTo(new BrokerList(false, List.of()));
-        assertThatThrownBy(() -> ops.forgetBroker("broker-b"))
-                .isInstanceOf(RefusedException.class)
-                .hasMessageContaining("cluster upgrade");
     }
 
     @Test

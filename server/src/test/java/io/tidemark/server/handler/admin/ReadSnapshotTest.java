@@ -31,7 +31,8 @@ class ReadSnapshotTest {
                     client.call(served.request(READ_SNAPSHOT, new ReadSnapshotRequestHeader(1, 4, 5).toFields()));
             assertThat(last.body()).asString(US_ASCII).isEqualTo("ets");
 
-            assertThat(client.call(served.request(READ_SNAPSHOT, ExtFields.of("formatLevelMax", "4"))).remark())
+            assertThat(client.call(served.request(READ_SNAPSHOT, ExtFields.of("formatLevelMax", "4")))
+                            .remark())
                     .contains("formatLevelMax=4", "format level 5");
 
             served.store.failWith(new StoreFailure(FailureKind.REFUSED, "begin with a new one"));

@@ -1,13 +1,11 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.core.protocol.ErrorKind;
-import io.tidemark.failover.wire.RawClient;
-import org.jspecify.annotations.Nullable;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static io.tidemark.server.remoting.BrokerSession.upgraded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -16,6 +14,7 @@ import io.tidemark.core.protocol.RequestSigner;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Uncovered;
+import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.remoting.BrokerSession;
@@ -30,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,14 +96,19 @@ class ReplicaAccessTest {
     /** Jars up to 0.3.0 begin with their own requests. Later ones first ask for the status, and 0.8.0 names its broker there. */
     @ParameterizedTest
     @CsvSource({",, false", "'',, false", "broker-b, 0.7.0, false", "broker-b,, true", ", 0.9.0, true"})
-    void onlyAJarOfASupportedReleaseIsServed(@Nullable String nameInStatus, @Nullable String version, boolean isServed) throws Exception {
+    void onlyAJarOfASupportedReleaseIsServed(@Nullable String nameInStatus, @Nullable String version, boolean isServed)
+            throws Exception {
         RawClient jar = served.connect();
         if (nameInStatus != null) {
-            succeeded(call(jar, RequestCode.NODE_STATUS, nameInStatus.isEmpty() ? ExtFields.EMPTY : ExtFields.of(FieldName.BROKER_NAME, nameInStatus)));
+            succeeded(call(
+                    jar,
+                    RequestCode.NODE_STATUS,
+                    nameInStatus.isEmpty() ? ExtFields.EMPTY : ExtFields.of(FieldName.BROKER_NAME, nameInStatus)));
         }
         ExtFields fields = ExtFields.of(FieldName.BROKER_NAME, "broker-b");
 
-        RemotingCommand response = call(jar, RequestCode.DESCRIBE_CLAIM, version == null ? fields : fields.with(FieldName.VERSION, version));
+        RemotingCommand response = call(
+                jar, RequestCode.DESCRIBE_CLAIM, version == null ? fields : fields.with(FieldName.VERSION, version));
 
         if (isServed) {
             succeeded(response);
@@ -123,7 +128,8 @@ class ReplicaAccessTest {
     }
 
     private static RemotingCommand call(RawClient jar, int code, ExtFields fields) throws Exception {
-        return jar.call(new RequestSigner(BrokerSession.SECRET).sign(RemotingCommand.request(code, 1, fields), "brokers"));
+        return jar.call(
+                new RequestSigner(BrokerSession.SECRET).sign(RemotingCommand.request(code, 1, fields), "brokers"));
     }
 
     @Test

@@ -113,5 +113,4 @@ class BookmarkRequestsTest extends AccountFixture {
                     .hasSizeLessThan(300);
         }
     }
-
 }

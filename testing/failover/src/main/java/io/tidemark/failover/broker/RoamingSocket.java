@@ -1,10 +1,10 @@
 package io.tidemark.failover.broker;
 
-import io.tidemark.core.version.BuildVersion;
-import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.MalformedFrameException;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.wire.RawClient;
 import java.io.Closeable;
@@ -72,7 +72,8 @@ final class RoamingSocket implements AutoCloseable {
             throw new IllegalStateException("not connected to " + node);
         }
         try {
-            return client.call(RemotingCommand.request(code, ++opaque, fields.with(FieldName.VERSION, BuildVersion.CURRENT), body));
+            return client.call(RemotingCommand.request(
+                    code, ++opaque, fields.with(FieldName.VERSION, BuildVersion.CURRENT), body));
         } catch (MalformedFrameException e) {
             throw new IllegalStateException(node + " sent a malformed response to request " + code, e);
         }

@@ -109,7 +109,7 @@ class BodiesFuzzTest {
                                 List.of(
                                         new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
                                         new MemberReport.Peer("10.0.0.3:40001", false, 70)),
-                                null,
+                                List.of(),
                                 Map.of(),
                                 Map.of(),
                                 null,

@@ -44,9 +44,9 @@ class PeerFrameCheckFuzzTest {
     void passesOnlyIntactFramesHoweverTheStreamIsSplit(byte[] stream) {
         int hash = Arrays.hashCode(stream);
         int pieceBytes = 1 + Math.floorMod(hash, 64);
-        
-            Received whole = AllocationBound.hold(stream, () -> receive(stream, stream.length));
-            assertEquals(whole, receive(stream, pieceBytes));
+
+        Received whole = AllocationBound.hold(stream, () -> receive(stream, stream.length));
+        assertEquals(whole, receive(stream, pieceBytes));
 
         // The fuzzer rarely guesses a checksum, so its input also serves as the content of a valid frame.
         byte[] frame = frame(hash < 0 ? REQUEST : RESPONSE, stream);
@@ -66,7 +66,7 @@ class PeerFrameCheckFuzzTest {
 
     /** Sends a stream in pieces, and checks that what is passed on is an unchanged prefix of it. */
     private static Received receive(byte[] stream, int pieceBytes) {
-        EmbeddedChannel channel = new EmbeddedChannel(new PeerFrameCheck( () -> 0));
+        EmbeddedChannel channel = new EmbeddedChannel(new PeerFrameCheck(() -> 0));
         for (int from = 0; from < stream.length && channel.isOpen(); from += pieceBytes) {
             channel.writeInbound(Unpooled.copiedBuffer(stream, from, Math.min(pieceBytes, stream.length - from)));
         }

@@ -18,7 +18,7 @@ import org.apache.rocketmq.common.message.MessageConst;
 
 /**
  * A DLedger member leads whose queues have lost the delivered copies of delayed messages in an earlier crash. From its own old offsets
- * it delivers them again; from Tidemark's it would skip them. 
+ * it delivers them again; from Tidemark's it would skip them.
  */
 public record DamagedLeader(Distribution release) implements Scenario {
     private static final String DELAYED = "delayed";

@@ -28,9 +28,7 @@ public final class ReportedLosses {
     }
 
     private static Stream<String> read(Side side) throws TidemarkException {
-        return SiteReport.decode(side.stage().tidemark().client().reportOnBrokers(false))
-                .losses()
-                .stream()
+        return SiteReport.decode(side.stage().tidemark().client().reportOnBrokers(false)).losses().stream()
                 .map(Loss::kind);
     }
 }

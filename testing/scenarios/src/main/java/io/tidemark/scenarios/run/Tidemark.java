@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.run;
 
-import io.tidemark.core.version.BuildVersion;
 import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +10,7 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
@@ -127,7 +127,9 @@ public final class Tidemark implements AutoCloseable {
     /** Returns the fields of a broker's claim, such as {@code token}, {@code epoch} and {@code owner}. */
     public Map<String, String> claim(Broker broker) throws IOException {
         String leader = cluster.awaitLeader().address().toString();
-        return new TreeMap<>(remoting.call(leader, DESCRIBE_CLAIM, Map.of("bname", broker.name(), "version", BuildVersion.CURRENT)).getExtFields());
+        return new TreeMap<>(
+                remoting.call(leader, DESCRIBE_CLAIM, Map.of("bname", broker.name(), "version", BuildVersion.CURRENT))
+                        .getExtFields());
     }
 
     /** Returns the {@code noticeKind} with which a broker is listed, or an empty string. */

@@ -11,7 +11,6 @@ import java.util.List;
 /** Runs every code block of the previous release's {@code docs/get-started.md} against today's package. */
 public final class EarlierGuide implements Scenario {
 
-
     private final Release release = Release.predecessor();
 
     @Override

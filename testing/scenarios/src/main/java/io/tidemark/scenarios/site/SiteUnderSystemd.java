@@ -4,7 +4,6 @@ import static io.tidemark.scenarios.run.Report.requireEqual;
 import static io.tidemark.scenarios.site.Hosts.requireText;
 
 import io.tidemark.failover.cluster.Browser;
-import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;

@@ -1,7 +1,5 @@
 package io.tidemark.scenarios.variants;
 
-import static io.tidemark.scenarios.safety.Repeats.AS_STOCK;
-import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.NONE;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
@@ -11,19 +9,15 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
-import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.safety.ElectedPair;
 import io.tidemark.scenarios.safety.ElectionScenario;
-import io.tidemark.scenarios.safety.Pair;
-import io.tidemark.scenarios.safety.RawGroup;
 import io.tidemark.scenarios.safety.Received;
 import io.tidemark.scenarios.safety.SafetyScenario;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.testkit.Release;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -69,7 +63,7 @@ public final class MixedReleases {
                 (trial, pair) -> {
                     Path jar = Build.released(version).plugin();
                     trial.withPlugin(() -> withReleasedJar.apply(pair).installPlugin(jar));
-                    
+
                     return overAndBack(trial, pair);
                 });
     }

@@ -16,7 +16,7 @@ record SlaveMistakes(String name, List<Mistake> mistakes) implements Scenario {
 
     @Override
     public void run(Stage stage) throws Exception {
-        
+
         CheckedPair pair = new CheckedPair(stage);
         pair.checkAlone("no slave yet");
         for (Mistake mistake : mistakes) {
