@@ -75,7 +75,7 @@ final class NodeResponse {
 
     /** Returns whether the history of a node that has found no operation has a gap there. */
     boolean hasHistoryGap() {
-        return !command.extFields().flag(FieldName.COMPLETE);
+        return "false".equals(command.extFields().get(FieldName.COMPLETE));
     }
 
     /** Returns whether the response has this code. For RocketMQ's brokers, which send no error kind. */

@@ -164,7 +164,7 @@ public record SiteReport(
                         + " no plug-in. If a group also reads there, Tidemark neither shows that lag nor changes those offsets; use mqadmin for them.";
     }
 
-    private record Body(SiteReport report) {
+    record Body(SiteReport report) {
         Body {
             Objects.requireNonNull(report, "report");
         }

@@ -222,7 +222,7 @@ public final class RequestHandlers {
         return Map.ofEntries(
                 entry(RequestCode.NODE_STATUS, new NodeStatusHandler(store, brokers, clientAddress)),
                 entry(RequestCode.FORMAT_LEVELS, new FormatLevelsHandler(store)),
-                entry(RequestCode.LIST_BROKERS, new ListBrokersHandler(store, members, scans)),
+                entry(RequestCode.LIST_BROKERS, new ListBrokersHandler(members, scans)),
                 entry(RequestCode.FORGET_BROKER, new ForgetBrokerHandler(store, brokers)),
                 entry(RequestCode.FORM_CLUSTER, AdminRequestHandler.formCluster(store)),
                 entry(RequestCode.UPGRADE_CLUSTER, AdminRequestHandler.upgradeCluster(store)),

@@ -5,7 +5,6 @@ import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.raft.OffsetStore;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.ScanResponder;
@@ -16,12 +15,10 @@ import io.tidemark.server.verdict.BrokerMembers;
 /** Handles {@code LIST_BROKERS}: returns the state of every broker that has a claim. */
 public final class ListBrokersHandler implements RequestHandler {
 
-    private final OffsetStore store;
     private final BrokerMembers members;
     private final TableScans scans;
 
-    public ListBrokersHandler(OffsetStore store, BrokerMembers members, TableScans scans) {
-        this.store = store;
+    public ListBrokersHandler(BrokerMembers members, TableScans scans) {
         this.members = members;
         this.scans = scans;
     }
