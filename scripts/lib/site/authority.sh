@@ -90,14 +90,6 @@ adopt_older_site() {
     } >authority/generated
 }
 
-# Whether the nodes had no accounts beside those of bin/site, whose last line is the monitor's.
-had_no_more_accounts() {
-    local file
-    for file in ../n[0-9]*/accounts.conf; do
-        [[ -e $file && $(tail -n 1 "$file") == 'monitor.*@*=GET' ]] || return 1
-    done
-}
-
 # Whether a missing file may be made again, because no running node, broker or backup needs the earlier one.
 is_replaceable() { # FILE
     case $1 in
@@ -111,8 +103,7 @@ is_replaceable() { # FILE
 # Prints the files that this run needs, each after a blank.
 missing_files() {
     local file made
-    for file in generated people; do [[ -e authority/$file ]] || printf ' %s' "$file"; done
-    [[ -e authority/more-accounts.conf ]] || had_no_more_accounts || printf ' more-accounts.conf'
+    for file in generated people more-accounts.conf; do [[ -e authority/$file ]] || printf ' %s' "$file"; done
     touch authority/{generated,people,more-accounts.conf}
     made=$({ echo ops.secret && lines authority/generated; } | sort -u)
     for file in id port runs nodes brokers {ca,raft-ca}.{key,crt} {broker,monitor}.secret $made; do

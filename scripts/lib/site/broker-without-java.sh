@@ -40,7 +40,6 @@ plain_plan() {
     grep -qixE 'true|false|' <<<"$(plain_value tidemarkStrict)" ||
         refuse "cannot tell whether tidemarkStrict in $conf is valid. Write true or false." 2
     printf '%s\n' "mode=${chosen,,}" process= 'advice=Now restart the broker.'
-    [[ $(plain_value tidemarkServers) == "$servers" ]] && echo sameServers=true || echo sameServers=false
     if [[ -n $user ]]; then printf '%s\n' "user=$user" reason=; else plain_user; fi
 }
 

@@ -37,20 +37,13 @@ refuse_damaged() { # NAME
         'If you have changed a file on purpose, delete its line in checksums.'
 }
 
-# An editor may have changed the line ends, and the blank lines or the last line end.
-has_checksum() { # FILE CHECKSUM
-    [[ -f $1 ]] || return 1
-    [[ $(sha256sum <"$1") == "$2 "* || $(plain "$1" | sha256sum) == "$2 "* ]] ||
-        [[ $(plain "$1" | grep -a '\S' | sha256sum) == "$2 "* ]]
-}
-
 # Checks the files whose lines in `checksums` grep selects.
 check_files() { # ARGUMENT-OF-GREP...
     local sum name
     while read -r sum name; do
         [[ $sum =~ ^[0-9a-f]{64}$ && $name == '*./'?* && $name != *' '* ]] || refuse_damaged checksums
         name=${name#'*./'}
-        has_checksum "$here/$name" "$sum" || refuse_damaged "$name"
+        [[ -f $here/$name && $(sha256sum <"$here/$name") == "$sum "* ]] || refuse_damaged "$name"
     done < <([[ ! -e $here/checksums ]] || plain "$here/checksums" | grep -a "$@")
 }
 
@@ -129,31 +122,13 @@ recorded_run() { # RECORD
     echo "$run"
 }
 
-is_outdated() { # RECORD
+check_run() { # RECORD
     local run
     run=$(recorded_run "$1") || refuse "cannot read $1. Correct the cause above, or use sudo."
-    [[ $runs != *"$run"* ]]
-}
-
-refuse_outdated() { # RECORD
-    refuse "$here is outdated, or from an older copy of the site. It would take back later changes." \
-        'Copy the current directory here. If the current site is lost,' \
-        "add the line $(recorded_run "$1") to the older one's authority/runs, and run bin/site."
-}
-
-check_run() { # RECORD
-    if is_outdated "$1"; then refuse_outdated "$1"; fi
-}
-
-# Lets an outdated directory continue only if the staged files, among them the record, change nothing.
-keep_later_changes() { # RECORD
-    local target
-    is_outdated "$1" || return 0
-    cat "$1" >"$1.tidemark-new"
-    for target in "${!staged[@]}"; do
-        cmp -s "$target" "$target.tidemark-new" || refuse_outdated "$1"
-    done
-    warn "$here is outdated, and may lack later changes of the site. Copy the current directory for those."
+    [[ $runs == *"$run"* ]] ||
+        refuse "$here is outdated, or from an older copy of the site. It could take back later changes." \
+            'Copy the current directory here. If the current site is lost,' \
+            "add the line $run to the older one's authority/runs, and run bin/site."
 }
 
 need_systemd() {
@@ -185,7 +160,7 @@ stage_package() { # UPGRADE
             echo "This host keeps $(readlink /opt/tidemark). Add --upgrade for $version."
         package=/opt/tidemark
     fi
-    [[ $package -ef /opt/tidemark ]] || check_run "$site_record"
+    check_run "$site_record"
     [[ ! -d $package ]] || return 0
     package+=.new
     unpacked=$package

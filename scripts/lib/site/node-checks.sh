@@ -63,7 +63,7 @@ check_place() {
         chosen=$(setting raftListenAddress "$here/$node.conf")
         [[ -n $chosen || ! -e $conf ]] || chosen=$(setting raftListenAddress "$conf")
     fi
-    [[ -e $conf ]] || check_other_node "$kind" "$chosen"
+    [[ -e $conf ]] || check_other_node
     # Otherwise a response of that node would pass for this one's.
     if ! is_running && page_responds; then
         refuse "$node already responds at $page, but not from this host's service. Stop it there first."
@@ -71,14 +71,11 @@ check_place() {
     [[ $kind == own ]] || check_translation "$kind" "$chosen"
 }
 
-check_other_node() { # KIND-OF-ADDRESS RAFT-LISTEN-ADDRESS
+check_other_node() {
     local other
     other=$(other_node)
-    [[ -n $other ]] || return 0
-    if [[ $1 != own && -z $2 ]] || page_responds; then
+    [[ -z $other ]] ||
         refuse "this host has the node $other, and $node belongs on $host. Copy each directory to its own host."
-    fi
-    warn "this host also has the node $other. If the host fails, the cluster loses both."
 }
 
 check_translation() { # KIND-OF-ADDRESS RAFT-LISTEN-ADDRESS

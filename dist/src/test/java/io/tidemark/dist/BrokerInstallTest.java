@@ -118,15 +118,6 @@ class BrokerInstallTest {
     }
 
     @Test
-    void olderDirectoryThatTakesNothingBackIsAccepted() {
-        run("cp -a site later; bin/site later --accounts alice; " + INSTALL.replace("site/", "later/"));
-        String record = run("cat mq/conf/tidemark/site");
-
-        assertThat(run(INSTALL + " --mode full")).contains("is outdated", "in full mode");
-        assertThat(run("cat mq/conf/tidemark/site")).isEqualTo(record);
-    }
-
-    @Test
     void userWhoCannotEnterTheDirectoryYetGetsAWarning() {
         assumeRoot();
 

@@ -193,21 +193,13 @@ class SiteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"broker.secret", "ca.key ca.crt", "n1.key", "id", "ops.secret generated runs"})
+    @ValueSource(strings = {"broker.secret", "ca.key ca.crt", "n1.key", "id", "more-accounts.conf", "ops.secret generated runs"})
     void laterRunNamesALostFileAndWritesNothing(String files) {
         String before = run("rm -rf lost; cp -al site lost; (cd lost/authority; rm " + files + "); " + listing("lost"));
 
         assertThat(run("! bin/site lost --accounts alice --nodes 10.0.0.2"))
                 .contains("lacks " + files.replaceFirst(" .*", ""));
         assertThat(run(listing("lost"))).isEqualTo(before);
-    }
-
-    @Test
-    void lostListOfMoreAccountsIsRefusedOnlyIfItHadAny() {
-        run("cp -a site apps; rm apps/authority/more-accounts.conf; bin/site apps");
-        run("echo 'anonymous.*@*=GET' >apps/authority/more-accounts.conf; bin/site apps");
-
-        assertThat(run("rm apps/authority/more-accounts.conf; ! bin/site apps")).contains("lacks more-accounts.conf");
     }
 
     @Test
@@ -238,14 +230,6 @@ class SiteTest {
     void settingsWhoseMembersCannotBeUpdatedAreNamed() {
         assertThat(run("cp -a site colon; sed -i s/^members=/members:/ colon/n1/n1.conf; ! bin/site colon"))
                 .contains("n1.conf has no line members=");
-    }
-
-    @Test
-    void copyWithTheLineEndsOfWindowsInstalls() throws IOException {
-        run("mkdir crlf; cp -a site/brokers crlf; sed -i 's/$/\\r/' crlf/brokers/{site.env,checksums,ca.crt}");
-
-        run(INSTALL.replace("site/", "crlf/"));
-        assertThat(settings()).containsEntry("tidemarkServers", "127.0.0.1:" + port);
     }
 
     @Test

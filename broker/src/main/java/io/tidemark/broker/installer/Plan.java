@@ -38,7 +38,6 @@ final class Plan {
                 + "\nuser=" + Integer.toUnsignedString(user.id)
                 + "\nreason=" + user.reason
                 + "\nprocess=" + (broker == null ? "" : broker.process)
-                + "\nsameServers=" + conf.ofPlugin().servers().equals(request.text("servers"))
                 + "\nadvice=" + advise(broker, edited)
                 + "\n";
     }

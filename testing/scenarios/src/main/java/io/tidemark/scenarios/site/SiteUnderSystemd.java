@@ -96,7 +96,7 @@ public final class SiteUnderSystemd implements Scenario {
     private static void mistake(Hosts hosts) {
         hosts.node(1).receive(hosts.written("n2"));
         requireText(hosts.node(1).run("! n2/install"), "this host has the node n1");
-        requireText(hosts.node(1).run("! old/install"), "would take back");
+        requireText(hosts.node(1).run("! old/install"), "could take back");
         hosts.node(1).run("cmp n1/n1.crt /etc/tidemark/tls/n1.crt; test ! -e /etc/tidemark/n2.conf");
         requireText(hosts.desk().run("! SUDO_USER=alice site/operator/install"), "has the account alice");
         requireText(hosts.desk().run("useradd -m bob; ! SUDO_USER=bob site/operator-alice/install"), "--user");
