@@ -193,7 +193,15 @@ class SiteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"broker.secret", "ca.key ca.crt", "n1.key", "id", "more-accounts.conf", "ops.secret generated runs"})
+    @ValueSource(
+            strings = {
+                "broker.secret",
+                "ca.key ca.crt",
+                "n1.key",
+                "id",
+                "more-accounts.conf",
+                "ops.secret generated runs"
+            })
     void laterRunNamesALostFileAndWritesNothing(String files) {
         String before = run("rm -rf lost; cp -al site lost; (cd lost/authority; rm " + files + "); " + listing("lost"));
 

@@ -87,6 +87,8 @@ class FormatLevelClusterTest {
         follower.wipe();
         upgraded.add(follower.name());
         follower.start();
+        cluster.awaitFollows(leader);
+        follower.awaitOutput("is open");
         run(
                 "member",
                 "add",
