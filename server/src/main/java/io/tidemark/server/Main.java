@@ -3,7 +3,6 @@ package io.tidemark.server;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import io.tidemark.core.version.BuildVersion;
-import io.tidemark.raft.storage.StorageClasses;
 import io.tidemark.raft.thread.Threads;
 import java.nio.file.Path;
 import java.security.Security;
@@ -32,7 +31,6 @@ public final class Main {
         } else if (arguments.length == 2 && arguments[0].equals("--check")) {
             System.exit(check(Path.of(arguments[1])));
         }
-        Threads.create("storage-classes", StorageClasses::initialize).start();
         exit(new ReplicatedStoreFactory(), arguments);
     }
 
