@@ -5,6 +5,7 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.MalformedFrameException;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
+import io.tidemark.testkit.Listener;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,16 +32,14 @@ public final class MockNode implements AutoCloseable {
     /** Whether new connections are read from. If not, they are only accepted. */
     volatile boolean reading = true;
 
-    private final ServerSocket listener;
-    private final Thread acceptor = new Thread(this::accept, "mock-node");
+    private final Listener listener;
 
     public MockNode() throws IOException {
         this(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
     }
 
-    MockNode(ServerSocket listener) {
-        this.listener = listener;
-        acceptor.start();
+    MockNode(ServerSocket socket) {
+        listener = new Listener(socket, this::accept);
     }
 
     /** Connects as broker-a. Each setting is {@code key=value}. */
@@ -69,20 +68,13 @@ public final class MockNode implements AutoCloseable {
     }
 
     public String address() {
-        return HOST + ":" + listener.getLocalPort();
+        return HOST + ":" + listener.port();
     }
 
-    private void accept() {
-        try {
-            while (true) {
-                Socket socket = listener.accept();
-                connections.add(socket);
-                if (reading) {
-                    new Thread(() -> serve(socket), "mock-connection").start();
-                }
-            }
-        } catch (IOException closed) {
-            // close() ends the loop.
+    private void accept(Socket socket) {
+        connections.add(socket);
+        if (reading) {
+            new Thread(() -> serve(socket), "mock-connection").start();
         }
     }
 
@@ -114,12 +106,6 @@ public final class MockNode implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
-        // A thread that waits in accept() keeps the port open, and can still get a connection.
-        try {
-            acceptor.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
         dropConnections();
     }
 }

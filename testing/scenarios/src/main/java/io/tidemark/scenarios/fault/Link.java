@@ -3,11 +3,11 @@ package io.tidemark.scenarios.fault;
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 
 import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.Listener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Arrays;
@@ -47,8 +47,7 @@ public final class Link implements AutoCloseable {
     private final int port;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final AtomicLong deliveredBytes = new AtomicLong();
-    private volatile ServerSocket listener;
-    private volatile Thread acceptor;
+    private volatile Listener listener;
     private volatile Duration delay = Duration.ZERO;
 
     /** Guarded by this. */
@@ -61,17 +60,9 @@ public final class Link implements AutoCloseable {
         listen();
     }
 
+    /** Opens the port again after {@link #close}. */
     void listen() throws IOException {
-        listener = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
-        acceptor = daemon(this::accept);
-        acceptor.start();
-    }
-
-    /** Closes all connections and frees the port, until {@link #listen}. */
-    void stopListening() throws IOException, InterruptedException {
-        close();
-        // A thread that waits in accept() keeps the port open.
-        acceptor.join();
+        listener = Listener.onLoopback(port, this::open);
     }
 
     public int port() {
@@ -115,28 +106,12 @@ public final class Link implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() throws IOException {
+    public void close() throws IOException {
         listener.close();
         reset();
     }
 
-    private void accept() {
-        try {
-            while (true) {
-                open(listener.accept());
-            }
-        } catch (IOException e) {
-            if (!listener.isClosed()) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
-
-    private synchronized void open(Socket client) throws IOException {
-        if (listener.isClosed()) {
-            client.close();
-            return;
-        }
+    private void open(Socket client) {
         Connection connection = new Connection(client);
         connections.add(connection);
         connection.fork(connection::connect);

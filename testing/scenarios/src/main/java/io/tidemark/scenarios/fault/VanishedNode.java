@@ -16,14 +16,14 @@ public final class VanishedNode implements Closeable {
     private final List<SilentPort> ports = new ArrayList<>();
 
     /** Kills the node. The relays that lead to it fall silent too. */
-    public VanishedNode(ClusterNode node, List<Link> links) throws IOException, InterruptedException {
+    public VanishedNode(ClusterNode node, List<Link> links) throws IOException {
         this.node = node;
         this.links = links;
         node.kill();
         ports.add(new SilentPort(node.address().port()));
         ports.add(new SilentPort(ServerAddress.parse(node.raftAddress()).port()));
         for (Link link : links) {
-            link.stopListening();
+            link.close();
             ports.add(new SilentPort(link.port()));
         }
     }

@@ -1,11 +1,11 @@
 package io.tidemark.failover.wire;
 
 import io.tidemark.client.ServerAddress;
+import io.tidemark.testkit.Listener;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Set;
@@ -17,8 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class FrameRelay implements Closeable {
 
-    private final ServerSocket listening;
-    private final Thread acceptor;
+    private final Listener listener;
     private final ServerAddress node;
     private final List<ServerAddress> others;
     private final Mischief mischief;
@@ -30,51 +29,32 @@ public final class FrameRelay implements Closeable {
         this.others = others;
         this.mischief = mischief;
         try {
-            listening = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+            listener = Listener.onLoopback(0, this::relay);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        acceptor = start("relay-to-" + node, this::accept);
     }
 
     /** Where it listens. */
     public ServerAddress address() {
-        return new ServerAddress(listening.getInetAddress().getHostAddress(), listening.getLocalPort());
+        return new ServerAddress(InetAddress.getLoopbackAddress().getHostAddress(), listener.port());
     }
 
     @Override
     public void close() throws IOException {
-        listening.close();
-        // A thread that waits in accept() keeps the port open, and can still get a connection.
-        try {
-            acceptor.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        listener.close();
         connections.forEach(RelayedConnection::close);
     }
 
-    private void accept() {
-        while (!listening.isClosed()) {
-            try {
-                Socket client = listening.accept();
-                client.setTcpNoDelay(true);
-                RelayedConnection connection = new RelayedConnection(client, node, others, mischief);
-                connections.add(connection);
-                start("relayed-to-" + node, () -> {
-                    connection.relay();
-                    connections.remove(connection);
-                });
-            } catch (IOException e) {
-                // The listener was closed, or a client disconnected at once.
-            }
-        }
-    }
-
-    private static Thread start(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
+    private void relay(Socket client) {
+        RelayedConnection connection = new RelayedConnection(client, node, others, mischief);
+        connections.add(connection);
+        Runnable work = () -> {
+            connection.relay();
+            connections.remove(connection);
+        };
+        Thread thread = new Thread(work, "relayed-to-" + node);
         thread.setDaemon(true);
         thread.start();
-        return thread;
     }
 }

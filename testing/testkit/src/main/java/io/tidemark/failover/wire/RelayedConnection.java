@@ -41,6 +41,7 @@ final class RelayedConnection implements Closeable {
     /** Forwards requests until the client or its node closes the connection. */
     void relay() {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(client.getInputStream()))) {
+            client.setTcpNoDelay(true);
             openLinks();
             while (true) {
                 Frame request = Frame.read(in);
