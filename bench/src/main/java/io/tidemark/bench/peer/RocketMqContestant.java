@@ -7,16 +7,14 @@ import io.tidemark.client.ServerAddress;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.MalformedFrameException;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.failover.wire.RawClient;
 import io.tidemark.testkit.RocketMqLauncher;
 import io.tidemark.testkit.RocketMqServer;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,10 +109,11 @@ final class RocketMqContestant implements Contestant {
     }
 
     private static void makeTopicAndGroups(ServerAddress address) throws IOException {
-        try (Socket socket = new Socket(address.host(), address.port())) {
+        try (Socket socket = new Socket(address.host(), address.port());
+                RawClient client = RawClient.over(socket)) {
             socket.setSoTimeout(RESPONSE_MILLIS_MAX);
             ask(
-                    socket,
+                    client,
                     CREATE_TOPIC,
                     ExtFields.builder()
                             .add("topic", TOPIC)
@@ -128,19 +127,14 @@ final class RocketMqContestant implements Contestant {
                             .build(),
                     "");
             for (int group = 0; group < FramesLoad.GROUPS; group++) {
-                ask(socket, CREATE_GROUP, ExtFields.EMPTY, "{\"groupName\":\"group_%06d\"}".formatted(group));
+                ask(client, CREATE_GROUP, ExtFields.EMPTY, "{\"groupName\":\"group_%06d\"}".formatted(group));
             }
         }
     }
 
-    private static void ask(Socket socket, int code, ExtFields fields, String body) throws IOException {
-        socket.getOutputStream()
-                .write(RemotingFrameCodec.encode(RemotingCommand.request(code, 0, fields, body.getBytes(UTF_8))));
-        DataInputStream in = new DataInputStream(socket.getInputStream());
-        byte[] frame = new byte[in.readInt()];
-        in.readFully(frame);
+    private static void ask(RawClient client, int code, ExtFields fields, String body) throws IOException {
         try {
-            RemotingCommand response = RemotingFrameCodec.decode(ByteBuffer.wrap(frame));
+            RemotingCommand response = client.call(RemotingCommand.request(code, 0, fields, body.getBytes(UTF_8)));
             if (response.code() != ResponseCode.SUCCESS) {
                 throw new IOException("RocketMQ's broker rejected request %d: %s".formatted(code, response));
             }

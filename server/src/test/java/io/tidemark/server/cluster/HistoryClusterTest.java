@@ -26,7 +26,6 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.wire.RawClient;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -169,8 +168,7 @@ class HistoryClusterTest {
     private static List<EventsBody.Event> events(ClusterNode node) throws Exception {
         RemotingCommand request =
                 RemotingCommand.request(RequestCode.READ_HISTORY, 1, ExtFields.of(FieldName.CONSUMER_GROUP, "billing"));
-        try (RawClient client = RawClient.connect(
-                new InetSocketAddress(node.address().host(), node.address().port()))) {
+        try (RawClient client = RawClient.connect(node.address())) {
             RemotingCommand response = client.call(new RequestSigner(SECRET).sign(request, "app"));
             if (response.code() != ResponseCode.SUCCESS) {
                 throw new IOException(response.remark());

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tidemark.client.ServerAddress;
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.BookmarkRequestHeader;
 import io.tidemark.core.protocol.CommitOffsetsBody;
@@ -21,7 +20,6 @@ import io.tidemark.failover.cluster.Browser;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.wire.RawClient;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,8 +49,7 @@ class IncidentPageTest {
         LocalCluster cluster = clusters.create(directory, 3);
         ClusterNode leader = cluster.form();
         String page = "http://" + cluster.others(leader).get(0).httpAddress() + "/";
-        ServerAddress address = leader.address();
-        try (RawClient client = RawClient.connect(new InetSocketAddress(address.host(), address.port()));
+        try (RawClient client = RawClient.connect(leader.address());
                 Browser browser = Browser.open()) {
             call(client, RequestCode.COMMIT_OFFSETS, ExtFields.EMPTY, position("audit", 5_000));
             call(client, RequestCode.COMMIT_OFFSETS, ExtFields.EMPTY, position("billing", 1_500));

@@ -242,8 +242,7 @@ class MonitoredClusterTest {
     }
 
     private static ExtFields call(ClusterNode node, int code, ExtFields fields, byte[] body) throws Exception {
-        ServerAddress address = node.address();
-        try (RawClient client = RawClient.connect(new InetSocketAddress(address.host(), address.port()))) {
+        try (RawClient client = RawClient.connect(node.address())) {
             RemotingCommand response = client.call(RemotingCommand.request(code, 1, fields, body));
             assertThat(response.code()).as(response.remark()).isZero();
             return response.extFields();

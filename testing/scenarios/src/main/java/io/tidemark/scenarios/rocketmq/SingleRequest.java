@@ -1,11 +1,10 @@
 package io.tidemark.scenarios.rocketmq;
 
-import java.io.DataInputStream;
+import io.tidemark.failover.wire.RawClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.channels.Channels;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +25,11 @@ public record SingleRequest(LanguageCode language, int code, Map<String, ?> fiel
         fields.forEach((name, value) -> request.addExtField(name, value.toString()));
         request.setLanguage(language);
         request.setVersion(MQVersion.CURRENT_VERSION);
-        try (Socket socket = new Socket(InetAddress.getAllByName(Installation.HOST)[0], broker.port())) {
+        try (Socket socket = new Socket(InetAddress.getAllByName(Installation.HOST)[0], broker.port());
+                RawClient client = RawClient.over(socket)) {
             socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
-            Channels.newChannel(socket.getOutputStream()).write(request.encode());
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            byte[] frame = new byte[in.readInt()];
-            in.readFully(frame);
-            return Optional.of(RemotingCommand.decode(frame));
+            client.send(request.encode().array());
+            return Optional.of(RemotingCommand.decode(client.receiveFrame()));
         } catch (SocketTimeoutException e) {
             return Optional.empty();
         } catch (RemotingCommandException e) {

@@ -1,5 +1,6 @@
 package io.tidemark.failover.wire;
 
+import io.tidemark.client.ServerAddress;
 import io.tidemark.core.protocol.MalformedFrameException;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
@@ -30,6 +31,10 @@ public final class RawClient implements AutoCloseable {
         return over(socket);
     }
 
+    public static RawClient connect(ServerAddress server) throws IOException {
+        return over(new Socket(server.host(), server.port()));
+    }
+
     /** Wraps an open connection, which is closed with the client. */
     public static RawClient over(Socket socket) throws IOException {
         socket.setTcpNoDelay(true);
@@ -46,9 +51,14 @@ public final class RawClient implements AutoCloseable {
     }
 
     public RemotingCommand receive() throws IOException, MalformedFrameException {
+        return RemotingFrameCodec.decode(receiveFrame());
+    }
+
+    /** Returns the next frame without its length word, for any decoder. */
+    public ByteBuffer receiveFrame() throws IOException {
         byte[] frame = new byte[in.readInt()];
         in.readFully(frame);
-        return RemotingFrameCodec.decode(ByteBuffer.wrap(frame));
+        return ByteBuffer.wrap(frame);
     }
 
     public RemotingCommand call(RemotingCommand request) throws IOException, MalformedFrameException {

@@ -13,7 +13,6 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.UpdateConsumerOffsetRequestHeader;
 import io.tidemark.failover.cluster.ClusterNode;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Makes requests for a {@link RawClient}, each with another opaque. */
@@ -23,8 +22,7 @@ public final class WireRequests {
 
     /** Opens a raw connection to the node. The caller closes it. */
     public static RawClient connect(ClusterNode node) throws IOException {
-        return RawClient.connect(
-                new InetSocketAddress(node.address().host(), node.address().port()));
+        return RawClient.connect(node.address());
     }
 
     public RemotingCommand commit(Position position) {
