@@ -6,16 +6,14 @@ import io.tidemark.scenarios.clients.CountingConsumer;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
-import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
-import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Resets after which a hold could last for ever: the group changes its kind of consumer, or no further message arrives. */
-record EndingHolds(Distribution release) implements Scenario {
+record EndingHolds(Distribution release) implements ResetScenario {
     private static final long STUCK = 10;
     private static final long END = 200;
     private static final Duration DEADLINE = Duration.ofSeconds(35);
@@ -31,12 +29,7 @@ record EndingHolds(Distribution release) implements Scenario {
     }
 
     @Override
-    public void run(Stage stage) throws Exception {
-        stage.start(1);
-        stage.sideBySide(this::run);
-    }
-
-    private boolean run(Side side) throws Exception {
+    public void run(Side side) throws Exception {
         Broker broker = side.broker("broker", release, JavaRuntime.current());
         // POP needs the timer.
         broker.set("timerWheelEnable", true);
@@ -45,7 +38,6 @@ record EndingHolds(Distribution release) implements Scenario {
         popsAfterPush(orders);
         drainsItsCache(orders.beside("cached"));
         isResetTwice(orders.beside("twice"));
-        return true;
     }
 
     private static void popsAfterPush(Subscription orders) throws Exception {

@@ -3,9 +3,7 @@ package io.tidemark.scenarios.resets;
 import static io.tidemark.scenarios.safety.Trial.holdsWithin;
 
 import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
-import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +13,7 @@ import java.util.List;
  * A slow lite pull group is reset, and its consumers are restarted cleanly seconds later. Their clients have fetched up to the old offsets
  * again by then, and commit those at the shutdown, although the application has barely begun the replay.
  */
-record LitePullReplay(Distribution release) implements Scenario {
+record LitePullReplay(Distribution release) implements ResetScenario {
     private static final long TARGET = 100;
     private static final long END = 200;
     private static final Duration RESTART_DELAY = Duration.ofSeconds(2);
@@ -32,12 +30,7 @@ record LitePullReplay(Distribution release) implements Scenario {
     }
 
     @Override
-    public void run(Stage stage) throws Exception {
-        stage.start(1);
-        stage.sideBySide(this::run);
-    }
-
-    private boolean run(Side side) throws Exception {
+    public void run(Side side) throws Exception {
         Subscription orders = Subscription.onNewBroker(side, release);
         orders.fillTo(TARGET, END);
         orders.commit(END);
@@ -70,7 +63,6 @@ record LitePullReplay(Distribution release) implements Scenario {
         orders.expect(
                 "%d of the replay's %d messages are missing".formatted(missing, (END - TARGET) * Traffic.QUEUES),
                 missing == 0);
-        return true;
     }
 
     private static int missing(List<LitePullApplication> applications) {

@@ -5,15 +5,13 @@ import static io.tidemark.scenarios.safety.Trial.holdsWithin;
 
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
-import io.tidemark.scenarios.run.Stage;
 
 /**
  * A slow lite pull consumer has fetched all of an idle topic, and its backlog is skipped. Its pulls already ask for the target, while its
  * commits stay far below. The skip must outlast a restart of the broker, and take effect when the consumer is restarted.
  */
-record LitePullSkip(Distribution release) implements Scenario {
+record LitePullSkip(Distribution release) implements ResetScenario {
     private static final long START = 10;
     private static final long END = 200;
 
@@ -28,12 +26,7 @@ record LitePullSkip(Distribution release) implements Scenario {
     }
 
     @Override
-    public void run(Stage stage) throws Exception {
-        stage.start(1);
-        stage.sideBySide(this::run);
-    }
-
-    private boolean run(Side side) throws Exception {
+    public void run(Side side) throws Exception {
         side.setForPlugin("tidemarkAttachTimeoutMillis", 20_000);
         Subscription orders = Subscription.onNewBroker(side, release);
         Broker broker = orders.broker;
@@ -60,6 +53,5 @@ record LitePullSkip(Distribution release) implements Scenario {
         orders.sendAndAwait(restarted::received);
         long skipped = Subscription.below(restarted.received(), END);
         orders.expect("the restarted consumer receives " + skipped + " of the skipped messages", skipped == 0);
-        return true;
     }
 }

@@ -3,9 +3,7 @@ package io.tidemark.scenarios.resets;
 import static io.tidemark.scenarios.safety.Trial.holdsWithin;
 
 import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
-import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.time.Duration;
 
@@ -13,7 +11,7 @@ import java.time.Duration;
  * A lite pull group replays an idle topic so quickly that it never commits another offset than its old one. Measures for how long
  * the broker doubts that commit, and kills the broker within that time.
  */
-record QuickReplay(Distribution release) implements Scenario {
+record QuickReplay(Distribution release) implements ResetScenario {
     private static final long TARGET = 150;
     private static final long END = 200;
     private static final Duration DEADLINE = Duration.ofSeconds(30);
@@ -29,12 +27,7 @@ record QuickReplay(Distribution release) implements Scenario {
     }
 
     @Override
-    public void run(Stage stage) throws Exception {
-        stage.start(1);
-        stage.sideBySide(this::run);
-    }
-
-    private boolean run(Side side) throws Exception {
+    public void run(Side side) throws Exception {
         side.setForPlugin("tidemarkAttachTimeoutMillis", 20_000);
         Subscription orders = Subscription.onNewBroker(side, release);
         orders.fillTo(TARGET, END);
@@ -59,7 +52,6 @@ record QuickReplay(Distribution release) implements Scenario {
         orders.broker.process().await("the consumer commits the new messages", orders::isSettled);
         long repeats = Subscription.below(application.received(), END) - received;
         orders.expect(repeats + " messages come again after the kill", repeats == 0);
-        return true;
     }
 
     /** Returns the number of messages that the application has received by the end of its n-th replay. */

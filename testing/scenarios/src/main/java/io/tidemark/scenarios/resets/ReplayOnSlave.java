@@ -4,18 +4,14 @@ import static io.tidemark.scenarios.run.IdleGroup.allAt;
 import static io.tidemark.scenarios.safety.Trial.holdsWithin;
 
 import io.tidemark.scenarios.clients.CountingConsumer;
-import io.tidemark.scenarios.replicated.Intervals;
-import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
-import io.tidemark.scenarios.run.Stage;
 import java.time.Duration;
 import java.util.List;
 
 /** A stopped group is reset, and first runs on the slave while its fixed master is down. The returning master must not replay again. */
-record ReplayOnSlave(Distribution release) implements Scenario {
+record ReplayOnSlave(Distribution release) implements ResetScenario {
     private static final long TARGET = 100;
     private static final long END = 200;
 
@@ -33,29 +29,17 @@ record ReplayOnSlave(Distribution release) implements Scenario {
     }
 
     @Override
-    public void run(Stage stage) throws Exception {
-        stage.start(1);
-        stage.sideBySide(this::run);
-    }
-
-    private boolean run(Side side) throws Exception {
-        side.setForPlugin("tidemarkAttachTimeoutMillis", 20_000);
-        List<Broker> members = new Replication.MasterAndSlave(false, release, Intervals.SHORT).installMembers(side);
-        Broker master = members.get(0);
-        Broker slave = members.get(1);
-        master.start();
-        Subscription orders = new Subscription(side, master, side.topic(), side.group());
-        // The slave first copies the offsets 10 s after its start, and then only once a minute.
+    public void run(Side side) throws Exception {
+        FixedPair pair = FixedPair.startMaster(side, release);
+        Broker master = pair.master();
+        Broker slave = pair.slave();
+        Subscription orders = pair.orders();
         orders.fillTo(TARGET, END);
         orders.commit(END);
-        slave.launch();
-        slave.awaitStarted();
+        pair.startSlave();
         orders.reset(TARGET);
         orders.awaitAt(master, TARGET);
-        orders.awaitAt(slave, TARGET);
-        slave.awaitLogOf(master);
-        slave.awaitConfigOf(master);
-        slave.admin().register();
+        pair.awaitSlaveAt(TARGET);
         master.stop();
 
         List<CountingConsumer> consumers = List.of(orders.pushConsumer(), orders.pushConsumer());
@@ -81,6 +65,5 @@ record ReplayOnSlave(Distribution release) implements Scenario {
         master.process().await("the consumers commit the new messages, and no reset holds them", orders::isSettled);
         long repeats = Subscription.below(Subscription.receivedBy(consumers), END) - before;
         orders.expect(repeats + " messages come again after the master's return", repeats == 0);
-        return true;
     }
 }

@@ -2,13 +2,11 @@ package io.tidemark.scenarios.resets;
 
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
-import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
 
 /** Applications choose their own offsets with {@code assign} and {@code seek}, shortly after a broker has loaded their groups' resets. */
-record SeekAfterLoad(Distribution release) implements Scenario {
+record SeekAfterLoad(Distribution release) implements ResetScenario {
     private static final long MIDDLE = 100;
     private static final long SOUGHT = 150;
     private static final long END = 200;
@@ -24,12 +22,7 @@ record SeekAfterLoad(Distribution release) implements Scenario {
     }
 
     @Override
-    public void run(Stage stage) throws Exception {
-        stage.start(1);
-        stage.sideBySide(this::run);
-    }
-
-    private boolean run(Side side) throws Exception {
+    public void run(Side side) throws Exception {
         side.setForPlugin("tidemarkAttachTimeoutMillis", 20_000);
         Subscription rewound = Subscription.onNewBroker(side, release);
         Broker broker = rewound.broker;
@@ -57,7 +50,6 @@ record SeekAfterLoad(Distribution release) implements Scenario {
             rewound.awaitRegistered(job.client);
             checkSeek(rewound, job, "after another instance has followed a loaded rewind");
         }
-        return true;
     }
 
     private static void resetStopped(Subscription subscription, long from, long to) throws Exception {

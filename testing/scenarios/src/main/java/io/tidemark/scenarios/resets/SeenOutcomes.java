@@ -2,16 +2,14 @@ package io.tidemark.scenarios.resets;
 
 import io.tidemark.scenarios.clients.CountingConsumer;
 import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
-import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.util.List;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 
 /** Resets whose outcome a broker could only guess. The description of the group must say what the broker has seen. */
-record SeenOutcomes(Distribution release) implements Scenario {
+record SeenOutcomes(Distribution release) implements ResetScenario {
     private static final long TARGET = 20;
     private static final long MIDDLE = 80;
     private static final long END = 100;
@@ -27,12 +25,7 @@ record SeenOutcomes(Distribution release) implements Scenario {
     }
 
     @Override
-    public void run(Stage stage) throws Exception {
-        stage.start(1);
-        stage.sideBySide(this::run);
-    }
-
-    private boolean run(Side side) throws Exception {
+    public void run(Side side) throws Exception {
         Subscription orders = Subscription.onNewBroker(side, release);
         replays(orders);
         // A lite pull consumer of 5.5 cannot read from 4.9, and request 220 reaches a consumer that does not pull.
@@ -40,7 +33,6 @@ record SeenOutcomes(Distribution release) implements Scenario {
             seeksLate(orders.beside("sought"));
             keepsFailing(orders.beside("failing"));
         }
-        return true;
     }
 
     private static void replays(Subscription orders) throws Exception {

@@ -5,9 +5,7 @@ import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.rocketmq.Remoting;
 import io.tidemark.scenarios.rocketmq.SingleRequest;
-import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
-import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 
 /** A consumer commits synchronously where Tidemark does not get its offset. Such a commit fails, but the commit of mqadmin does not. */
-record UnstoredCommits(Distribution release) implements Scenario {
+record UnstoredCommits(Distribution release) implements ResetScenario {
     private static final long TARGET = 10;
     private static final long SECOND_TARGET = 20;
     private static final long COMMITTED = 30;
@@ -36,12 +34,7 @@ record UnstoredCommits(Distribution release) implements Scenario {
     }
 
     @Override
-    public void run(Stage stage) throws Exception {
-        stage.start(1);
-        stage.sideBySide(this::run);
-    }
-
-    private boolean run(Side side) throws Exception {
+    public void run(Side side) throws Exception {
         Broker broker = side.broker("broker", release, JavaRuntime.current());
         broker.set("enableLmq", true);
         broker.start();
@@ -69,7 +62,6 @@ record UnstoredCommits(Distribution release) implements Scenario {
             check(survivor, "a survivor's commit", response, "stored offset=" + END + " instead");
             checkOffset(survivor, END);
         }
-        return true;
     }
 
     private static void commitBehindReset(Remoting consumer, Subscription orders) throws Exception {
