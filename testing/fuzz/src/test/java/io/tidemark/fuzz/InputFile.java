@@ -1,8 +1,10 @@
 package io.tidemark.fuzz;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -15,14 +17,14 @@ public final class InputFile implements AutoCloseable {
     private final Path path;
     private final FileChannel channel;
 
-    private InputFile(Path path, FileChannel channel) {
-        this.path = path;
-        this.channel = channel;
-    }
-
-    public static InputFile in(Path directory) throws IOException {
-        Path path = directory.resolve("input");
-        return new InputFile(path, FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+    /** Creates a temporary file, which {@link #close} deletes. */
+    public InputFile() {
+        try {
+            path = Files.createTempFile("fuzz-", ".in");
+            channel = FileChannel.open(path, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The file, with these parts as its content. */
@@ -41,5 +43,6 @@ public final class InputFile implements AutoCloseable {
     @Override
     public void close() throws IOException {
         channel.close();
+        Files.delete(path);
     }
 }

@@ -15,9 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -30,10 +28,8 @@ class CsvPositionsFuzzTest {
 
     private static final String HEADER = "broker,topic,group,queueId,offset\n";
 
-    @TempDir
-    Path directory;
-
-    InputFile input;
+    @AutoClose
+    final InputFile input = new InputFile();
 
     static Stream<byte[]> tables() {
         return Stream.of(
@@ -42,16 +38,6 @@ class CsvPositionsFuzzTest {
                         "GROUP\tTOPIC\tPARTITION\tCURRENT-OFFSET\ng\tt\t0\t1.5E3\ng\tt\t0\t-1\n",
                         "| topic | group | queue | offset |\n|---|---|---|---|\n| t | g | 2 | 3.0 |\n")
                 .flatMap(table -> Stream.of(table.getBytes(UTF_8), table.getBytes(UTF_16)));
-    }
-
-    @BeforeEach
-    void open() throws IOException {
-        input = InputFile.in(directory);
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        input.close();
     }
 
     /** Writes the positions without quotes, as an export does. */

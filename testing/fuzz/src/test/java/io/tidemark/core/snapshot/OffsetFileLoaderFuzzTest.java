@@ -14,18 +14,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Files that somebody wants to import, most of them a RocketMQ broker's. */
 class OffsetFileLoaderFuzzTest {
 
-    @TempDir
-    Path directory;
-
-    InputFile input;
+    @AutoClose
+    final InputFile input = new InputFile();
 
     static Stream<byte[]> files() {
         return Stream.of(
@@ -33,16 +29,6 @@ class OffsetFileLoaderFuzzTest {
                         "consumerOffset-rocketmq-5.5.0.json",
                         "consumerOffset-tidemark-1.json")
                 .map(name -> GoldenFiles.text(name).getBytes(UTF_8));
-    }
-
-    @BeforeEach
-    void open() throws IOException {
-        input = InputFile.in(directory);
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        input.close();
     }
 
     /** What was taken is what a RocketMQ slave would be sent, and reads as the same positions. */

@@ -15,18 +15,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Snapshots without their trailer. */
 class OffsetSnapshotLoaderFuzzTest {
 
-    @TempDir
-    Path directory;
-
-    InputFile input;
+    @AutoClose
+    final InputFile input = new InputFile();
 
     static Stream<byte[]> snapshots() {
         return Stream.of(
@@ -39,16 +35,6 @@ class OffsetSnapshotLoaderFuzzTest {
                 .map(GoldenFiles::text)
                 .map(text -> text.substring(0, text.length() - SnapshotTrailer.BYTES))
                 .map(text -> text.getBytes(ISO_8859_1));
-    }
-
-    @BeforeEach
-    void open() throws IOException {
-        input = InputFile.in(directory);
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        input.close();
     }
 
     @MethodSource("snapshots")
