@@ -156,6 +156,10 @@ public final class LoadedBroker implements InstallationTarget {
                 .processRequest(connection, request);
     }
 
+    BrokerController controller() {
+        return controller;
+    }
+
     long offset(String topic, String group, int queueId) {
         return controller.getConsumerOffsetManager().queryOffset(group, topic, queueId);
     }

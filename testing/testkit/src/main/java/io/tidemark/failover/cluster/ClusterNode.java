@@ -462,7 +462,9 @@ public final class ClusterNode {
         return command;
     }
 
-    private Path writeConfig() throws IOException {
+    /** Writes tidemark.conf, as each start does, and returns its path. */
+    public Path writeConfig() throws IOException {
+        Files.createDirectories(directory);
         List<String> lines = new ArrayList<>();
         settings.forEach((key, value) -> lines.add(key + "=" + value));
         return Files.write(directory.resolve("tidemark.conf"), lines);

@@ -1,0 +1,65 @@
+package io.tidemark.testkit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.failover.report.Machine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The data that a release has stored, and its own reports on that data. testing/fixtures/README.md describes the files. */
+public record Fixture(String version) {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Returns the fixtures of a release and of all later ones. */
+    public static List<Fixture> since(String version) {
+        return Release.since(version).stream()
+                .map(release -> new Fixture(release.version()))
+                .toList();
+    }
+
+    public boolean isSince(String other) {
+        return since(other).contains(this);
+    }
+
+    public Path file(String name) {
+        return Machine.tree().resolve("testing/fixtures").resolve(version).resolve(name);
+    }
+
+    /** Unpacks an archive into a directory, with the files' times. */
+    public void unpack(String archive, Path directory) throws IOException {
+        Files.createDirectories(directory);
+        EndedProgram.in(directory, List.of("tar", "-xzf", file(archive).toString()))
+                .requireSuccess();
+    }
+
+    public JsonNode backup() throws IOException {
+        return JSON.readTree(file("backup.json").toFile());
+    }
+
+    /** Returns the {@code tidemark} commands in a file of reports, each with the rows that the release printed. */
+    public Map<String, List<JsonNode>> reports(String name) throws IOException {
+        Map<String, List<JsonNode>> reports = new LinkedHashMap<>();
+        List<JsonNode> rows = new ArrayList<>();
+        for (String line : Files.readAllLines(file(name))) {
+            if (line.startsWith("$ ")) {
+                rows = new ArrayList<>();
+                reports.put(line.substring(2), rows);
+            } else {
+                rows.add(JSON.readTree(line));
+            }
+        }
+        return reports;
+    }
+
+    @Override
+    public String toString() {
+        return version;
+    }
+}
