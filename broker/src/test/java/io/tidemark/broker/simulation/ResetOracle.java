@@ -240,8 +240,9 @@ final class ResetOracle {
         // Before its heartbeat, a lite pull consumer cannot be told from one that keeps its own offsets.
         boolean mayChoose = consumer.kind.isLite() && !consumer.isRegistered() && isKnown && from.reset() != reset.id;
         reset.isOver |= isAtTarget && (consumer.kind.dissents() || mayChoose);
+        // A tool's reset needs no time to arrive.
+        statements.hasFetchedBefore |= from.value() < reset.target && (isKnown || broker.equals(reset.tools));
         if (from.value() < reset.target && isKnown) {
-            statements.hasFetchedBefore = true;
             queue.before = new Sighting(reset.id, from.reset(), broker);
         }
         Sighting reading = new Sighting(reset.id, reset.id, broker);

@@ -256,6 +256,8 @@ final class Reader {
             if (sender.mayChoose() ? reset.isForced() : mustTell) {
                 wasSentRequest = false;
                 state = new Told(resume);
+                // A redirection does not prolong the doubt about a client that has passed the target.
+                state.readNanos = reset.waits() ? readNanos : null;
                 return resume;
             }
             firstPull = firstPull == NONE ? offset : firstPull;
