@@ -9,15 +9,6 @@ import java.util.stream.Stream;
 
 /** Combines the exceptions that one broker's members report. They have no influence on the {@link Verdicts verdict}. */
 public final class Coverage {
-    static final Uncovered PREVIOUS_SECRET = new Uncovered(
-            Uncovered.PREVIOUS_SECRET,
-            "A replica still signs with its account's previous secret. Revoking that secret would cut it off from Tidemark.",
-            "Give it the new secret first, in a site with brokers/install.",
-            List.of(),
-            List.of(),
-            0,
-            -1);
-
     private Coverage() {}
 
     /** Returns one exception per kind. If several members have a kind, the groups are those of the latest master. */
@@ -32,14 +23,18 @@ public final class Coverage {
                 .toList();
         for (MemberReport report : live) {
             for (Uncovered found : report.uncovered()) {
-                byKind.merge(found.kind(), found.withMembers(List.of(report.address())), Coverage::join);
+                byKind.merge(found.kind(), withMembers(found, List.of(report.address())), Coverage::join);
             }
         }
         return List.copyOf(byKind.values());
     }
 
     private static Uncovered join(Uncovered first, Uncovered next) {
-        return first.withMembers(
+        return withMembers(first, 
                 Stream.concat(first.members().stream(), next.members().stream()).toList());
+    }
+
+    private static Uncovered withMembers(Uncovered found, List<String> addresses) {
+        return new Uncovered(found.kind(), found.description(), found.remedy(), addresses, found.groups(), found.groupCount(), found.repeats());
     }
 }

@@ -44,6 +44,15 @@ public record MemberReport(
         Map<String, Boolean> neighbours,
         @Nullable Running running,
         List<String> settings) {
+
+    private static final Uncovered PREVIOUS_SECRET = new Uncovered(
+            Uncovered.PREVIOUS_SECRET,
+            "A replica still signs with its account's previous secret. Revoking that secret would cut it off from Tidemark.",
+            "Give it the new secret first, in a site with brokers/install.",
+            List.of(),
+            List.of(),
+            0,
+            -1);
     public static final int BYTES_MAX = 16 << 10;
 
     private static final int VERSION = 1;
@@ -119,7 +128,7 @@ public record MemberReport(
         }
         MemberReport marked = with(
                 peers,
-                Stream.concat(Stream.of(Coverage.PREVIOUS_SECRET), uncovered.stream())
+                Stream.concat(Stream.of(PREVIOUS_SECRET), uncovered.stream())
                         .toList());
         return marked.encode().length <= BYTES_MAX ? marked : this;
     }

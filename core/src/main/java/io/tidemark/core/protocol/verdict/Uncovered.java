@@ -39,10 +39,6 @@ public record Uncovered(
         groups = List.copyOf(groups);
     }
 
-    Uncovered withMembers(List<String> addresses) {
-        return new Uncovered(kind, description, remedy, addresses, groups, groupCount, repeats);
-    }
-
     Uncovered withoutGroups() {
         return new Uncovered(kind, description, remedy, members, List.of(), groupCount, repeats);
     }
