@@ -154,7 +154,9 @@ final class Reader {
         if (state instanceof Told && !willQuery() && pulled == ((Told) state).offset && jumpsTo(pulled)) {
             drainFrom(pulled, true);
         }
+        ownMin = Math.min(ownMin, later.ownMin);
         ownMax = Math.max(ownMax, later.ownMax);
+        state.readNanos = state.readNanos == null && reset.waits() ? later.state.readNanos : state.readNanos;
         if (later.asked != NONE) {
             query(Sender.ofQuery(client), later.asked);
         }
