@@ -123,12 +123,13 @@ class SiteCommandTest {
 
     @Test
     void valueIsReadAsTheNodeReadsIt() throws IOException {
-        Path file = Files.writeString(directory.resolve("n1.conf"), "a = 'b' # c\r\n#d=e\r\n", UTF_16);
+        Path file = Files.writeString(directory.resolve("n1.conf"), "\uFEFFa = 'b' # c\r\n#d=e\r\n");
 
         assertThat(run("site get a " + file).out()).isEqualTo("b\n");
         assertThat(run("site get d " + file)).isEqualTo(PASSED);
         assertRefused(run("site get a " + directory.resolve("missing")), "missing");
         assertRefused(run("site settings %1$s %1$s --members-of %1$s".formatted(file)), "has no members");
+        assertRefused(run("site get a " + Files.writeString(file, "a=b", UTF_16)), "save it as UTF-8");
     }
 
     @ParameterizedTest
