@@ -1,5 +1,6 @@
 package io.tidemark.core.protocol;
 
+import io.tidemark.core.codec.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -132,21 +133,21 @@ public final class BrokerRowsBody {
     }
 
     public byte[] encode() {
-        // BodyWriter reserves the longest varint before it writes one.
-        BodyWriter out = new BodyWriter(Math.toIntExact(content.encodedBytes() + 10));
-        out.version(VERSION);
+        // ByteWriter reserves the longest varint before it writes one.
+        ByteWriter out = new ByteWriter(Math.toIntExact(content.encodedBytes() + 10));
+        out.u8(VERSION);
         out.varint(rowCount());
         for (int row = 0; row < rowCount(); row++) {
             out.text(key(row));
-            out.uint8(replace(row) ? REPLACE : 0);
+            out.u8(replace(row) ? REPLACE : 0);
             out.varint(end(row) - start(row));
             for (int i = start(row); i < end(row); i++) {
                 out.varint(queueId(i));
                 out.varint(offset(i));
-                out.uint8(held(i) ? HELD : 0);
+                out.u8(held(i) ? HELD : 0);
             }
         }
-        return out.toBytes();
+        return out.take();
     }
 
     public int rowCount() {
@@ -265,16 +266,16 @@ public final class BrokerRowsBody {
         }
 
         private long encodedBytes() {
-            long bytes = 1L + BodyWriter.varintBytes(rows);
+            long bytes = 1L + ByteWriter.varintBytes(rows);
             for (int row = 0; row < rows; row++) {
                 long keyBytes = keys[row].getBytes(StandardCharsets.UTF_8).length;
-                bytes += BodyWriter.varintBytes(keyBytes)
+                bytes += ByteWriter.varintBytes(keyBytes)
                         + keyBytes
                         + 1
-                        + BodyWriter.varintBytes(end(row) - starts[row]);
+                        + ByteWriter.varintBytes(end(row) - starts[row]);
             }
             for (int i = 0; i < positions; i++) {
-                bytes += BodyWriter.varintBytes(queueIds[i]) + BodyWriter.varintBytes(offsets[i]) + 1;
+                bytes += ByteWriter.varintBytes(queueIds[i]) + ByteWriter.varintBytes(offsets[i]) + 1;
             }
             return bytes;
         }

@@ -1,5 +1,6 @@
 package io.tidemark.core.protocol;
 
+import io.tidemark.core.codec.ByteWriter;
 import java.util.Arrays;
 
 /**
@@ -57,13 +58,13 @@ public final class CommitOffsetsBody {
     }
 
     public byte[] encode() {
-        BodyWriter out = new BodyWriter(positions.expectedBytes(5));
-        out.version(VERSION);
+        ByteWriter out = new ByteWriter(positions.expectedBytes(5));
+        out.u8(VERSION);
         writeTo(out);
-        return out.toBytes();
+        return out.take();
     }
 
-    void writeTo(BodyWriter out) {
+    void writeTo(ByteWriter out) {
         positions.writeTo(out);
         for (long offset : offsets) {
             out.varint(offset);

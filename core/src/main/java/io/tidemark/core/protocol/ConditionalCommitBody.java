@@ -1,5 +1,7 @@
 package io.tidemark.core.protocol;
 
+import io.tidemark.core.codec.ByteWriter;
+
 /**
  * The body of {@link RequestCode#COMMIT_IF}: positions with their offsets and conditions, in the sender's order. Names,
  * queue ids and offsets are not validated here.
@@ -76,13 +78,13 @@ public final class ConditionalCommitBody {
     }
 
     public byte[] encode() {
-        BodyWriter out = new BodyWriter(commits.positions().expectedBytes(10));
-        out.version(VERSION);
+        ByteWriter out = new ByteWriter(commits.positions().expectedBytes(10));
+        out.u8(VERSION);
         commits.writeTo(out);
         for (long condition : conditions) {
             out.varint(condition - ANY);
         }
-        return out.toBytes();
+        return out.take();
     }
 
     /** Returns the positions and their new offsets. */

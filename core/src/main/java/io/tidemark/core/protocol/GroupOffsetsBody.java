@@ -1,5 +1,6 @@
 package io.tidemark.core.protocol;
 
+import io.tidemark.core.codec.ByteWriter;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -105,8 +106,8 @@ public final class GroupOffsetsBody {
     }
 
     public byte[] encode() {
-        BodyWriter out = new BodyWriter(positions.expectedBytes(5));
-        out.version(VERSION);
+        ByteWriter out = new ByteWriter(positions.expectedBytes(5));
+        out.u8(VERSION);
         positions.writeTo(out);
         for (long offset : offsets) {
             out.varint(offset);
@@ -117,7 +118,7 @@ public final class GroupOffsetsBody {
             out.varint(times.moved[row]);
             out.varint(times.committed[row]);
         }
-        return out.toBytes();
+        return out.take();
     }
 
     /** Returns the positions; empty for a page after the last row. */

@@ -1,5 +1,6 @@
 package io.tidemark.core.protocol;
 
+import io.tidemark.core.codec.ByteWriter;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -69,7 +70,7 @@ public final class PositionList {
         return 16 + 40 * strings.length + 4 * rows.length + (4 + more) * size();
     }
 
-    void writeTo(BodyWriter out) {
+    void writeTo(ByteWriter out) {
         out.varint(strings.length);
         for (String string : strings) {
             out.text(string);

@@ -1,5 +1,7 @@
 package io.tidemark.core.protocol;
 
+import io.tidemark.core.codec.ByteWriter;
+
 /**
  * The body of {@link RequestCode#QUERY_OFFSETS}: the requested positions, in the sender's order. Only the encoding is
  * validated here; names and queue ids may still be invalid.
@@ -42,10 +44,10 @@ public final class QueryOffsetsBody {
     }
 
     public byte[] encode() {
-        BodyWriter out = new BodyWriter(positions.expectedBytes(0));
-        out.version(VERSION);
+        ByteWriter out = new ByteWriter(positions.expectedBytes(0));
+        out.u8(VERSION);
         positions.writeTo(out);
-        return out.toBytes();
+        return out.take();
     }
 
     /** Returns the positions, at least one. */

@@ -1,5 +1,6 @@
 package io.tidemark.core.protocol;
 
+import io.tidemark.core.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,8 +83,8 @@ public final class QueryOffsetsResponseBody {
     }
 
     public byte[] encode() {
-        BodyWriter out = new BodyWriter(8 + 5 * offsets.length);
-        out.version(movedSeconds == null ? VERSION : VERSION_WITH_TIMES);
+        ByteWriter out = new ByteWriter(8 + 5 * offsets.length);
+        out.u8(movedSeconds == null ? VERSION : VERSION_WITH_TIMES);
         out.varint(offsets.length);
         for (long offset : offsets) {
             out.varint(offset + 1);
@@ -93,7 +94,7 @@ public final class QueryOffsetsResponseBody {
                 out.varint(moved);
             }
         }
-        return out.toBytes();
+        return out.take();
     }
 
     public int size() {

@@ -1,5 +1,6 @@
 package io.tidemark.core.protocol;
 
+import io.tidemark.core.codec.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -71,8 +72,8 @@ public record RejectionsBody(List<Rejection> rejections) {
     }
 
     public byte[] encode() {
-        BodyWriter out = new BodyWriter(2 * REJECTION_BYTES_MIN * rejections.size());
-        out.version(VERSION);
+        ByteWriter out = new ByteWriter(2 * REJECTION_BYTES_MIN * rejections.size());
+        out.u8(VERSION);
         out.varint(rejections.size());
         String previous = "";
         for (Rejection rejection : rejections) {
@@ -81,6 +82,6 @@ public record RejectionsBody(List<Rejection> rejections) {
             out.text(rejection.reason().equals(previous) ? "" : rejection.reason());
             previous = rejection.reason();
         }
-        return out.toBytes();
+        return out.take();
     }
 }

@@ -2,9 +2,9 @@ package io.tidemark.server.verdict;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.protocol.BodyReader;
-import io.tidemark.core.protocol.BodyWriter;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
@@ -337,9 +337,9 @@ public final class BrokerMembers {
         if (nodes == null) {
             return;
         }
-        BodyWriter name = new BodyWriter(broker.length() + 2);
+        ByteWriter name = new ByteWriter(broker.length() + 2);
         name.text(broker);
-        byte[] header = name.toBytes();
+        byte[] header = name.take();
         byte[] message = ByteBuffer.allocate(header.length + body.length)
                 .put(header)
                 .put(body)

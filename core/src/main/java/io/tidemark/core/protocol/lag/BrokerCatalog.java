@@ -1,6 +1,6 @@
 package io.tidemark.core.protocol.lag;
 
-import io.tidemark.core.protocol.BodyWriter;
+import io.tidemark.core.codec.ByteWriter;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record BrokerCatalog(
         Map<String, Long> queues, @Nullable Set<String> groups) {
 
-    void encode(BodyWriter out) {
+    void encode(ByteWriter out) {
         out.varint(queues.size());
         queues.forEach((topic, count) -> {
             out.text(topic);

@@ -1,7 +1,7 @@
 package io.tidemark.core.protocol.lag;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.protocol.BodyReader;
-import io.tidemark.core.protocol.BodyWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -102,9 +102,9 @@ public record QueueDetails(
     public record Client(String id, String address) {}
 
     byte[] encode() {
-        BodyWriter out = new BodyWriter(256);
-        out.uint8(MARK);
-        out.uint8(truncated ? TRUNCATED : 0);
+        ByteWriter out = new ByteWriter(256);
+        out.u8(MARK);
+        out.u8(truncated ? TRUNCATED : 0);
         out.varint(readable.size());
         readable.forEach((topic, queues) -> {
             out.text(topic);
@@ -164,10 +164,10 @@ public record QueueDetails(
         if (catalog != null) {
             catalog.encode(out);
         }
-        return out.toBytes();
+        return out.take();
     }
 
-    private void encodeResets(BodyWriter out) {
+    private void encodeResets(ByteWriter out) {
         out.varint(resets.size());
         resets.forEach((key, queues) -> {
             out.text(key);
@@ -181,7 +181,7 @@ public record QueueDetails(
         });
     }
 
-    private void encodeReads(BodyWriter out) {
+    private void encodeReads(ByteWriter out) {
         out.varint(reads.size());
         reads.forEach((key, queues) -> {
             out.text(key);

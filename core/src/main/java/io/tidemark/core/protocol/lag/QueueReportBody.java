@@ -1,7 +1,7 @@
 package io.tidemark.core.protocol.lag;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.protocol.BodyReader;
-import io.tidemark.core.protocol.BodyWriter;
 import io.tidemark.core.protocol.InvalidFieldException;
 import java.util.List;
 import java.util.Map;
@@ -72,15 +72,15 @@ public record QueueReportBody(
             long consumed) {}
 
     public byte[] encode() {
-        BodyWriter out = new BodyWriter(256);
-        out.version(VERSION);
-        out.uint8(truncated ? TRUNCATED : 0);
+        ByteWriter out = new ByteWriter(256);
+        out.u8(VERSION);
+        out.u8(truncated ? TRUNCATED : 0);
         out.varint(topics.size() + (details == null ? 0 : 1));
         if (details != null) {
             byte[] encoded = details.encode();
             out.varint(encoded.length);
             for (byte next : encoded) {
-                out.uint8(next);
+                out.u8(next);
             }
             out.varint(0);
         }
@@ -100,13 +100,13 @@ public record QueueReportBody(
             out.varint(row.backlogs().size());
             row.backlogs().forEach(backlog -> write(out, backlog));
         });
-        return out.toBytes();
+        return out.take();
     }
 
-    private static void write(BodyWriter out, Backlog backlog) {
+    private static void write(ByteWriter out, Backlog backlog) {
         out.varint(backlog.queueId());
         out.varint(backlog.offset());
-        out.uint8((backlog.rewound() ? REWOUND : 0) | (backlog.filtered() ? FILTERED : 0));
+        out.u8((backlog.rewound() ? REWOUND : 0) | (backlog.filtered() ? FILTERED : 0));
         out.varint(backlog.ageMillis() + 1);
         out.varint(backlog.waitingMillis());
         out.varint(backlog.earlierLag());

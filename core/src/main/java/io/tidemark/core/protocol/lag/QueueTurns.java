@@ -1,6 +1,6 @@
 package io.tidemark.core.protocol.lag;
 
-import io.tidemark.core.protocol.BodyWriter;
+import io.tidemark.core.codec.ByteWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -30,7 +30,7 @@ public record QueueTurns(Map<String, List<Turn>> rows, Map<String, List<Worker>>
      */
     public record Worker(String clientId, long queuedMillis) {}
 
-    void encode(BodyWriter out) {
+    void encode(ByteWriter out) {
         out.varint(rows.size());
         rows.forEach((key, queues) -> {
             out.text(key);

@@ -1,7 +1,7 @@
 package io.tidemark.core.protocol.verdict;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.protocol.BodyReader;
-import io.tidemark.core.protocol.BodyWriter;
 import io.tidemark.core.protocol.InvalidFieldException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -153,12 +153,12 @@ public record MemberReport(
     }
 
     public byte[] encode() {
-        BodyWriter out = new BodyWriter(256);
-        out.version(VERSION);
+        ByteWriter out = new ByteWriter(256);
+        out.u8(VERSION);
         out.text(address);
         out.varint(session);
         out.varint(sequence);
-        out.uint8(stopping ? 1 : 0);
+        out.u8(stopping ? 1 : 0);
         List.of(mode, pluginVersion, rocketMqVersion).forEach(out::text);
         out.varint(OUTCOMES.indexOf(forecast.outcome()));
         List.of(forecast.kind(), forecast.cause(), forecast.remedy(), forecast.role())
@@ -173,7 +173,7 @@ public record MemberReport(
         out.varint(peers.size());
         for (Peer peer : peers) {
             out.text(peer.link());
-            out.uint8(peer.connected() ? 1 : 0);
+            out.u8(peer.connected() ? 1 : 0);
             out.varint(peer.sinceMillis());
         }
         out.varint(uncovered.size() + 1);
@@ -187,7 +187,7 @@ public record MemberReport(
             out.varint(neighbours.size());
             neighbours.forEach((broker, isRetired) -> {
                 out.text(broker);
-                out.uint8(isRetired ? 1 : 0);
+                out.u8(isRetired ? 1 : 0);
             });
             if (running != null) {
                 out.varint(running.without());
@@ -198,10 +198,10 @@ public record MemberReport(
                 settings.forEach(out::text);
             }
         }
-        return out.toBytes();
+        return out.take();
     }
 
-    private static void write(BodyWriter out, Uncovered uncovered) {
+    private static void write(ByteWriter out, Uncovered uncovered) {
         List.of(uncovered.kind(), uncovered.description(), uncovered.remedy()).forEach(out::text);
         out.varint(uncovered.groups().size());
         uncovered.groups().forEach(out::text);

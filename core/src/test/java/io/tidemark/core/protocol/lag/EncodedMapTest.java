@@ -2,8 +2,8 @@ package io.tidemark.core.protocol.lag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.protocol.BodyReader;
-import io.tidemark.core.protocol.BodyWriter;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -12,12 +12,12 @@ class EncodedMapTest {
 
     /** Returns a map from each name to its index. */
     private Map<String, Long> mapOf(String... names) {
-        BodyWriter out = new BodyWriter(64);
+        ByteWriter out = new ByteWriter(64);
         for (int i = 0; i < names.length; i++) {
             out.text(names[i]);
             out.varint(i);
         }
-        byte[] bytes = out.toBytes();
+        byte[] bytes = out.take();
         BodyReader in = new BodyReader(bytes, 0);
         return new EncodedMap<>(bytes, in, names.length, name -> in.varint(), at -> {
             decodedValues++;

@@ -1,5 +1,6 @@
 package io.tidemark.raft.history.store;
 
+import io.tidemark.core.codec.ByteReader;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;

@@ -1,5 +1,8 @@
 package io.tidemark.raft.history.store;
 
+import io.tidemark.core.codec.ByteWriter;
+import io.tidemark.core.codec.ByteReader;
+
 /**
  * The cluster whose history a store holds, and the cluster whose log it continues. After a restore, the old and the
  * new cluster use the same indexes for different entries, so their histories must not be mixed.

@@ -3,6 +3,7 @@ package io.tidemark.raft.history.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.raft.AppliedEntries;
