@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.OffsetEditor;
@@ -46,5 +47,27 @@ public record AdvanceBrokerOffsets(long timeMillis, long token, long sequence, B
         if (rejection(editor.view()) == null) {
             editor.advance(rows);
         }
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * token
+     * sequence
+     * rows                       see {@link BrokerRowsCodec}
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.varint(token());
+        body.varint(sequence());
+        BrokerRowsCodec.write(rows(), body);
+    }
+
+    static AdvanceBrokerOffsets readBody(long timeMillis, EntryReader body) {
+        long token = body.readVarint();
+        long sequence = body.readVarint();
+        return new AdvanceBrokerOffsets(timeMillis, token, sequence, BrokerRowsCodec.read(body));
     }
 }

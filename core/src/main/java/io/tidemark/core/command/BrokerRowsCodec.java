@@ -1,12 +1,13 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 
 /**
- * {@link BrokerRows} as a part of a command's body, version 1. Every number is a {@link Varint}.
+ * {@link BrokerRows} as a part of a command's body.
  *
  * <pre>
  * brokerLength, broker       ASCII; 0: the default broker
@@ -31,33 +32,18 @@ final class BrokerRowsCodec {
 
     private BrokerRowsCodec() {}
 
-    /** Returns the encoded size of the rows, in bytes. */
-    static int bytes(BrokerRows rows) {
-        int bytes = EntryWriter.asciiBytes(rows.broker()) + Varint.bytes(rows.rows()) + Varint.bytes(rows.positions());
+    static void write(BrokerRows rows, ByteWriter body) {
+        body.text(rows.broker());
+        body.varint(rows.rows());
+        body.varint(rows.positions());
         for (int r = 0; r < rows.rows(); r++) {
-            int keyLength = keyLength(rows, r);
-            bytes += Varint.bytes(keyLength) + keyLength + 1 + Varint.bytes(rows.end(r) - rows.start(r));
+            body.text(rows.key(r).substring(0, keyLength(rows, r)));
+            body.varint(rows.replaces(r) ? 1 : 0);
+            body.varint(rows.end(r) - rows.start(r));
             int nextId = 0;
             for (int at = rows.start(r); at < rows.end(r); at++) {
-                bytes += Varint.bytes(rows.queueId(at) - nextId) + Varint.bytes(rows.offset(at));
-                nextId = rows.queueId(at) + 1;
-            }
-        }
-        return bytes;
-    }
-
-    static void write(BrokerRows rows, EntryWriter body) {
-        body.writeAscii(rows.broker());
-        body.writeVarint(rows.rows());
-        body.writeVarint(rows.positions());
-        for (int r = 0; r < rows.rows(); r++) {
-            body.writeAscii(rows.key(r), keyLength(rows, r));
-            body.writeVarint(rows.replaces(r) ? 1 : 0);
-            body.writeVarint(rows.end(r) - rows.start(r));
-            int nextId = 0;
-            for (int at = rows.start(r); at < rows.end(r); at++) {
-                body.writeVarint(rows.queueId(at) - nextId);
-                body.writeVarint(rows.offset(at));
+                body.varint(rows.queueId(at) - nextId);
+                body.varint(rows.offset(at));
                 nextId = rows.queueId(at) + 1;
             }
         }
@@ -70,18 +56,14 @@ final class BrokerRowsCodec {
     }
 
     /** Checks each count against the remaining bytes before allocating, so a corrupt count cannot exhaust the heap. */
-    static BrokerRows read(EntryReader body) throws DamagedCommandException {
+    static BrokerRows read(EntryReader body) {
         String broker = body.readBroker();
         int rowCount = body.readVarint("rows", 0, body.remaining() / ROW_BYTES_MIN);
         int positions = body.readVarint("positions", 0, body.remaining() / POSITION_BYTES_MIN);
         BrokerRows.Builder rows = new BrokerRows.Builder(broker, rowCount, positions);
         for (int r = 0; r < rowCount; r++) {
             String key = body.readAscii("keyLength", 1, RowKey.LENGTH_MAX);
-            try {
-                rows.row(key, body.readVarint("replace", 0, 1) == 1);
-            } catch (InvalidPositionException e) {
-                throw body.corruption("key", e);
-            }
+            rows.row(key, body.readVarint("replace", 0, 1) == 1);
             int nextId = 0;
             for (int left = body.readVarint("rowPositions", 0, positions - rows.positions()); left > 0; left--) {
                 int queueId = nextId + body.readVarint("queueIdStep", 0, PositionKey.QUEUE_ID_MAX - nextId);
@@ -90,7 +72,7 @@ final class BrokerRowsCodec {
             }
         }
         if (rows.positions() < positions) {
-            throw body.corruption("positions=%s, expected %s".formatted(rows.positions(), positions));
+            throw new IllegalArgumentException("positions=%s, expected %s".formatted(rows.positions(), positions));
         }
         return rows.build();
     }

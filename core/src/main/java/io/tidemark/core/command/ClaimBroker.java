@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.OffsetEditor;
@@ -59,5 +60,37 @@ public record ClaimBroker(long timeMillis, String broker, long previousToken, Cl
 
     private boolean isRepeated(@Nullable Claim current) {
         return current != null && current.claimant().session() == claimant.session();
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * brokerLength, broker       ASCII; 0: the default broker
+     * previousToken
+     * epoch
+     * ownerLength, owner         printable ASCII
+     * session                    at least 1
+     * acting                     0 or 1
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.text(broker());
+        body.varint(previousToken());
+        body.varint(claimant.epoch());
+        body.text(claimant.owner());
+        body.varint(claimant.session());
+        body.varint(claimant.acting() ? 1 : 0);
+    }
+
+    static ClaimBroker readBody(long timeMillis, EntryReader body) {
+        String broker = body.readBroker();
+        long previousToken = body.readVarint();
+        long epoch = body.readVarint();
+        String owner = body.readAscii("ownerLength", 1, Claimant.OWNER_LENGTH_MAX);
+        long session = body.readVarint();
+        boolean acting = body.readVarint("acting", 0, 1) == 1;
+        return new ClaimBroker(timeMillis, broker, previousToken, new Claimant(epoch, owner, session, acting));
     }
 }

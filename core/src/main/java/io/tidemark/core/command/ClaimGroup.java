@@ -1,5 +1,8 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.GroupClaim;
 import io.tidemark.core.offset.OffsetEditor;
@@ -62,5 +65,34 @@ public record ClaimGroup(long timeMillis, String group, String scope, long previ
 
     private boolean isRepeated(@Nullable GroupClaim current) {
         return current != null && current.session() == session;
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * groupLength, group         ASCII
+     * scopeLength, scope         printable ASCII; may be empty
+     * previousToken
+     * ownerLength, owner         printable ASCII
+     * session                    at least 1
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.text(group());
+        body.text(scope());
+        body.varint(previousToken());
+        body.text(owner());
+        body.varint(session());
+    }
+
+    static ClaimGroup readBody(long timeMillis, EntryReader body) {
+        String group = body.readAscii("groupLength", 1, RowKey.LENGTH_MAX);
+        String scope = body.readAscii("scopeLength", 0, GroupClaim.SCOPE_LENGTH_MAX);
+        long previousToken = body.readVarint();
+        String owner = body.readAscii("ownerLength", 1, Claimant.OWNER_LENGTH_MAX);
+        long session = body.readVarint();
+        return new ClaimGroup(timeMillis, group, scope, previousToken, owner, session);
     }
 }

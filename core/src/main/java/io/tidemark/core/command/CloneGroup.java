@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.InvalidPositionException.Field;
 import io.tidemark.core.offset.OffsetEditor;
@@ -34,5 +35,25 @@ public record CloneGroup(long timeMillis, RowSelection source, String destinatio
     @Override
     public void applyTo(OffsetEditor editor) {
         editor.copy(source, destination);
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * source                     see {@link RowSelectionCodec}
+     * destinationLength, destination   ASCII, the group that receives the positions
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        RowSelectionCodec.write(source(), body);
+        body.text(destination());
+    }
+
+    static CloneGroup readBody(long timeMillis, EntryReader body) {
+        RowSelection source = RowSelectionCodec.read(body);
+        String destination = body.readAscii("destinationLength", 1, RowKey.LENGTH_MAX);
+        return new CloneGroup(timeMillis, source, destination);
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.OffsetEditor;
 
 /**
@@ -28,6 +29,9 @@ public sealed interface Command
 
     /** Returns a copy of this command with the given timestamp. */
     Command at(long timeMillis);
+
+    /** Writes the body of the log entry. Every number is a varint in its shortest encoding. */
+    void writeBody(ByteWriter body);
 
     /** Applies the change. Commands are validated on construction, so this method never encounters invalid content. */
     void applyTo(OffsetEditor editor);

@@ -1,5 +1,7 @@
 package io.tidemark.core.command;
 
+import java.nio.ByteBuffer;
+import io.tidemark.core.codec.ByteWriter;
 import java.util.zip.CRC32C;
 
 /**
@@ -11,7 +13,7 @@ import java.util.zip.CRC32C;
  *       2      1  version     1
  *       3      1  type        see {@link CommandType}
  *       4      8  timeMillis  the leader's clock, milliseconds since the epoch, at least 0
- *      12    n-16 body        layout documented in the codec of each type
+ *      12    n-16 body        see {@link Command#writeBody} of each type
  *     n-4      4  CRC32C      over all bytes before it
  * </pre>
  *
@@ -25,6 +27,12 @@ public final class CommandCodec {
 
     /** Size of the header and the checksum, in bytes. */
     static final int FRAME_BYTES = 16;
+
+    /** Maximum encoded size of a non-negative {@code long}, in bytes. */
+    static final int VARINT_BYTES_MAX = 9;
+
+    /** Maximum encoded size of a number below 2^21, in bytes. */
+    static final int SHORT_VARINT_BYTES_MAX = 3;
 
     private static final int MAGIC = 0x544D;
     private static final int VERSION = 1;
@@ -46,25 +54,25 @@ public final class CommandCodec {
      * @throws IllegalArgumentException if the result would exceed {@link #MAX_COMMAND_BYTES}
      */
     public static byte[] encode(Command command) {
-        CommandType<?> type = CommandType.of(command);
-        int length = FRAME_BYTES + type.bodyBytes(command);
+        byte[] bytes = withoutChecksum(command).take();
+        int length = bytes.length;
         if (length > MAX_COMMAND_BYTES) {
             throw new IllegalArgumentException(
                     "length=%s, expected at most %s: %s".formatted(length, MAX_COMMAND_BYTES, command));
         }
-        byte[] bytes = new byte[length];
-        EntryWriter writer = new EntryWriter(bytes);
-        writer.writeByte(MAGIC >>> Byte.SIZE);
-        writer.writeByte(MAGIC);
-        writer.writeByte(VERSION);
-        writer.writeByte(type.number());
-        writer.writeLong(command.timeMillis());
-        type.writeBody(command, writer);
-        writer.writeInt(checksum(bytes));
-        if (writer.written() != length) {
-            throw new IllegalStateException("written=" + writer.written() + ", expected " + length);
-        }
-        return bytes;
+        return ByteBuffer.wrap(bytes).putInt(length - CHECKSUM_BYTES, checksum(bytes)).array();
+    }
+
+    /** Writes an entry with zeros in place of its checksum. */
+    private static ByteWriter withoutChecksum(Command command) {
+        ByteWriter entry = new ByteWriter(1_024)
+                .u8(MAGIC >>> Byte.SIZE)
+                .u8(MAGIC)
+                .u8(VERSION)
+                .u8(CommandType.of(command).number())
+                .u64(command.timeMillis());
+        command.writeBody(entry);
+        return entry.raw(new byte[CHECKSUM_BYTES]);
     }
 
     /**
@@ -79,11 +87,12 @@ public final class CommandCodec {
             throw new DamagedCommandException(
                     "length=%s, expected %s to %s".formatted(bytes.length, BYTES_MIN, MAX_COMMAND_BYTES));
         }
-        int magic = (int) readBigEndian(bytes, 0, VERSION_AT);
+        ByteBuffer entry = ByteBuffer.wrap(bytes);
+        int magic = entry.getChar(0);
         if (magic != MAGIC) {
             throw new DamagedCommandException("magic=%04x, expected %04x".formatted(magic, MAGIC));
         }
-        int written = (int) readBigEndian(bytes, bytes.length - CHECKSUM_BYTES, CHECKSUM_BYTES);
+        int written = entry.getInt(bytes.length - CHECKSUM_BYTES);
         int computed = checksum(bytes);
         if (written != computed) {
             throw new DamagedCommandException(
@@ -100,34 +109,32 @@ public final class CommandCodec {
 
     /** Returns the encoded size of a command, in bytes. */
     public static int encodedBytes(Command command) {
-        return FRAME_BYTES + CommandType.of(command).bodyBytes(command);
+        return withoutChecksum(command).size();
     }
 
-    private static Command decode(CommandType<?> type, byte[] bytes) throws CommandFormatException {
+    private static Command decode(CommandType type, byte[] bytes) throws CommandFormatException {
         if (bytes.length < FRAME_BYTES) {
             throw new DamagedCommandException("length=%s, expected at least %s".formatted(bytes.length, FRAME_BYTES));
         }
-        long timeMillis = readBigEndian(bytes, TIME_AT, Long.BYTES);
+        long timeMillis = ByteBuffer.wrap(bytes).getLong(TIME_AT);
         if (timeMillis < 0) {
             throw new DamagedCommandException("timeMillis=" + timeMillis + ", expected 0 or more");
         }
         EntryReader body = new EntryReader(bytes, BODY_AT, bytes.length - CHECKSUM_BYTES);
-        Command command = type.readBody(timeMillis, body);
-        body.requireEnd();
-        return command;
+        try {
+            Command command = type.reader().read(timeMillis, body);
+            body.end();
+            return command;
+        } catch (IllegalArgumentException e) {
+            DamagedCommandException corrupt = new DamagedCommandException("at=" + body.position() + ": " + e.getMessage());
+            corrupt.initCause(e);
+            throw corrupt;
+        }
     }
 
     private static int checksum(byte[] bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes, 0, bytes.length - CHECKSUM_BYTES);
         return (int) crc.getValue();
-    }
-
-    private static long readBigEndian(byte[] bytes, int from, int count) {
-        long value = 0;
-        for (int i = from; i < from + count; i++) {
-            value = (value << Byte.SIZE) | (bytes[i] & 0xff);
-        }
-        return value;
     }
 }

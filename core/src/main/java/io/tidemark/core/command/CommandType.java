@@ -1,42 +1,59 @@
 package io.tidemark.core.command;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
- * Maps a command class to its type number and codec.
+ * A type of log entry.
  *
  * @param number the type byte in a log entry
- * @param kind the command class
- * @param codec the codec for the command's body
+ * @param encodes whether a command has this type
  */
-record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> codec) {
+record CommandType(int number, Predicate<Command> encodes, Reader reader) {
 
-    private static final List<CommandType<?>> ALL = List.of(
-            new CommandType<>(1, CommitOffsets.class, new CommitOffsetsCodec()),
-            new CommandType<>(2, ResetOffsets.class, new ResetOffsetsCodec()),
-            new CommandType<>(3, ReleaseOffsets.class, new ReleaseOffsetsCodec()),
-            new CommandType<>(4, DeleteOffsets.class, new DeleteOffsetsCodec()),
-            new CommandType<>(5, CloneGroup.class, new CloneGroupCodec()),
-            new CommandType<>(6, NoOp.class, new NoOpCodec()),
-            new CommandType<>(7, RaiseFormatLevel.class, new RaiseFormatLevelCodec()),
-            new CommandType<>(8, ClaimBroker.class, new ClaimBrokerCodec()),
-            new CommandType<>(9, ForgetBroker.class, new ForgetBrokerCodec()),
-            new CommandType<>(10, WriteBrokerOffsets.class, WriteBrokerOffsetsCodec.LEVEL_THREE),
-            new CommandType<>(11, AdvanceBrokerOffsets.class, new AdvanceBrokerOffsetsCodec()),
-            new CommandType<>(12, Authored.class, new AuthoredCodec()),
-            new CommandType<>(13, RestoreOffsets.class, new RestoreOffsetsCodec()),
-            new CommandType<>(14, CreateBookmark.class, new CreateBookmarkCodec()),
-            new CommandType<>(15, DeleteBookmark.class, new DeleteBookmarkCodec()),
-            new CommandType<>(16, ClaimGroup.class, new ClaimGroupCodec()),
-            new CommandType<>(17, ReleaseGroupClaim.class, new ReleaseGroupClaimCodec()),
-            new CommandType<>(18, ConditionalCommit.class, new ConditionalCommitCodec()),
-            new CommandType<>(19, WriteBrokerOffsets.class, WriteBrokerOffsetsCodec.LEVEL_FIVE),
-            new CommandType<>(20, NoteBroker.class, new NoteBrokerCodec()),
-            new CommandType<>(21, WriteBrokerOffsets.class, WriteBrokerOffsetsCodec.ADMIN_CHANGE));
+    static final int AUTHORED = 12;
 
-    static CommandType<?> of(Command command) {
-        for (CommandType<?> type : ALL) {
-            if (type.encodes(command)) {
+    private static final List<CommandType> ALL = List.of(
+            new CommandType(1, CommitOffsets.class::isInstance, CommitOffsets::readBody),
+            new CommandType(2, ResetOffsets.class::isInstance, ResetOffsets::readBody),
+            new CommandType(3, ReleaseOffsets.class::isInstance, ReleaseOffsets::readBody),
+            new CommandType(4, DeleteOffsets.class::isInstance, DeleteOffsets::readBody),
+            new CommandType(5, CloneGroup.class::isInstance, CloneGroup::readBody),
+            new CommandType(6, NoOp.class::isInstance, NoOp::readBody),
+            new CommandType(7, RaiseFormatLevel.class::isInstance, RaiseFormatLevel::readBody),
+            new CommandType(8, ClaimBroker.class::isInstance, ClaimBroker::readBody),
+            new CommandType(9, ForgetBroker.class::isInstance, ForgetBroker::readBody),
+            brokerWrite(10, false, false),
+            new CommandType(11, AdvanceBrokerOffsets.class::isInstance, AdvanceBrokerOffsets::readBody),
+            new CommandType(AUTHORED, Authored.class::isInstance, Authored::readBody),
+            new CommandType(13, RestoreOffsets.class::isInstance, RestoreOffsets::readBody),
+            new CommandType(14, CreateBookmark.class::isInstance, CreateBookmark::readBody),
+            new CommandType(15, DeleteBookmark.class::isInstance, DeleteBookmark::readBody),
+            new CommandType(16, ClaimGroup.class::isInstance, ClaimGroup::readBody),
+            new CommandType(17, ReleaseGroupClaim.class::isInstance, ReleaseGroupClaim::readBody),
+            new CommandType(18, ConditionalCommit.class::isInstance, ConditionalCommit::readBody),
+            brokerWrite(19, true, false),
+            new CommandType(20, NoteBroker.class::isInstance, NoteBroker::readBody),
+            brokerWrite(21, true, true));
+
+    /** Reads what {@link Command#writeBody} wrote. Throws {@link IllegalArgumentException} if the body is corrupt. */
+    @FunctionalInterface
+    interface Reader {
+        Command read(long timeMillis, EntryReader body) throws UnknownCommandException;
+    }
+
+    private static CommandType brokerWrite(int number, boolean isLevelFive, boolean hasPrevious) {
+        return new CommandType(
+                number,
+                command -> command instanceof WriteBrokerOffsets write
+                        && write.isLevelFive() == isLevelFive
+                        && (write.previous() != null) == hasPrevious,
+                (timeMillis, body) -> WriteBrokerOffsets.readBody(timeMillis, body, isLevelFive, hasPrevious));
+    }
+
+    static CommandType of(Command command) {
+        for (CommandType type : ALL) {
+            if (type.encodes.test(command)) {
                 return type;
             }
         }
@@ -44,29 +61,12 @@ record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> co
     }
 
     /** @throws UnknownCommandException if this build has no type with that number */
-    static CommandType<?> numbered(int number) throws UnknownCommandException {
-        for (CommandType<?> type : ALL) {
+    static CommandType numbered(int number) throws UnknownCommandException {
+        for (CommandType type : ALL) {
             if (type.number == number) {
                 return type;
             }
         }
         throw new UnknownCommandException("type=" + number + ", this node knows types 1 to " + ALL.size());
-    }
-
-    private boolean encodes(Command command) {
-        return kind.isInstance(command) && codec.encodes(kind.cast(command));
-    }
-
-    /** Returns the encoded size of the command's body, in bytes. */
-    int bodyBytes(Command command) {
-        return codec.bytes(kind.cast(command));
-    }
-
-    void writeBody(Command command, EntryWriter body) {
-        codec.write(kind.cast(command), body);
-    }
-
-    Command readBody(long timeMillis, EntryReader body) throws CommandFormatException {
-        return codec.read(timeMillis, body);
     }
 }

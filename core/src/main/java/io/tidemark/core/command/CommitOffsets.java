@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.PositionKey;
 import java.util.ArrayList;
@@ -13,6 +14,15 @@ import java.util.Map;
  * sorted by queue id, so that each row key is encoded and looked up only once.
  */
 public final class CommitOffsets implements Command {
+
+    /** Maximum size of an encoded command without its rows, in bytes. */
+    static final int FRAME_BYTES_MAX = CommandCodec.FRAME_BYTES + 2 * CommandCodec.SHORT_VARINT_BYTES_MAX;
+
+    /** Minimum size of a position: one byte each for {@code queueIdStep} and {@code offset}. */
+    private static final int POSITION_BYTES_MIN = 2;
+
+    /** Minimum size of a row: {@code keyLength}, a three-byte key, {@code rowPositions} and one position. */
+    private static final int ROW_BYTES_MIN = 1 + 3 + 1 + POSITION_BYTES_MIN;
 
     private final long timeMillis;
     private final String[] rows;
@@ -101,6 +111,67 @@ public final class CommitOffsets implements Command {
         void position(String row, int queueId, long offset);
     }
 
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * rows
+     * positions                  the total over all rows
+     * for each row:
+     *   keyLength, key           ASCII: topic@group or topic@group@broker
+     *   rowPositions             at least 1
+     *   for each position, in ascending order of the queue ids:
+     *     queueIdStep            first position: queueId; later positions: queueId - previous queueId - 1
+     *     offset
+     * </pre>
+     *
+     * <p>The encoder writes each row once, in insertion order. The decoder also accepts repeated rows, and rows in any
+     * order.
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.varint(rows());
+        body.varint(positions());
+        int at = 0;
+        for (int r = 0; r < rows(); r++) {
+            int end = rowEnd(r);
+            body.text(row(r));
+            body.varint(end - at);
+            int nextId = 0;
+            for (; at < end; at++) {
+                body.varint(queueId(at) - nextId);
+                body.varint(offset(at));
+                nextId = queueId(at) + 1;
+            }
+        }
+    }
+
+    /** Checks each count against the remaining bytes before allocating, so a corrupt count cannot exhaust the heap. */
+    static CommitOffsets readBody(long timeMillis, EntryReader body) {
+        int rowCount = body.readVarint("rows", 1, body.remaining() / ROW_BYTES_MIN);
+        int positions = body.readVarint("positions", rowCount, body.remaining() / POSITION_BYTES_MIN);
+        String[] rows = new String[rowCount];
+        int[] rowEnds = new int[rowCount];
+        char[] queueIds = new char[positions];
+        long[] offsets = new long[positions];
+        int at = 0;
+        for (int r = 0; r < rowCount; r++) {
+            rows[r] = body.readRowKey();
+            rowEnds[r] = at + body.readVarint("rowPositions", 1, positions - at);
+            int nextId = 0;
+            for (; at < rowEnds[r]; at++) {
+                int queueId = nextId + body.readVarint("queueIdStep", 0, PositionKey.QUEUE_ID_MAX - nextId);
+                queueIds[at] = (char) queueId;
+                offsets[at] = body.readVarint();
+                nextId = queueId + 1;
+            }
+        }
+        if (at < positions) {
+            throw new IllegalArgumentException("positions=%s, expected %s".formatted(at, positions));
+        }
+        return new CommitOffsets(timeMillis, rows, rowEnds, queueIds, offsets);
+    }
+
     /** Builds a batch. If a position is put more than once, the last offset wins. Not thread-safe. */
     public static final class Builder {
 
@@ -113,7 +184,7 @@ public final class CommitOffsets implements Command {
         private static final int QUEUE_ID_BITS = 16;
 
         /** Maximum overhead per row, in bytes: the varints for the key length and the position count. */
-        private static final int ROW_FRAME_BYTES_MAX = 2 * Varint.SHORT_BYTES_MAX;
+        private static final int ROW_FRAME_BYTES_MAX = 2 * CommandCodec.SHORT_VARINT_BYTES_MAX;
 
         /** Maps a row key to its number. Rows are numbered in insertion order. */
         private final Map<String, Integer> rowNumbers = new HashMap<>();
@@ -126,7 +197,7 @@ public final class CommitOffsets implements Command {
         /** Offsets, indexed by position number. */
         private long[] offsets = new long[KeyIndex.INITIAL_CAPACITY];
 
-        private int encodedBytes = CommitOffsetsCodec.FRAME_BYTES_MAX;
+        private int encodedBytes = FRAME_BYTES_MAX;
 
         /**
          * Sets one position, replacing any offset that was put for it earlier.
@@ -145,14 +216,14 @@ public final class CommitOffsets implements Command {
             int known = index.size();
             int number = index.numberOf(((long) rowNumber(row) << QUEUE_ID_BITS) | queueId);
             if (number < known) {
-                encodedBytes -= Varint.bytes(offsets[number]);
+                encodedBytes -= ByteWriter.varintBytes(offsets[number]);
             } else {
-                encodedBytes += Varint.bytes(queueId);
+                encodedBytes += ByteWriter.varintBytes(queueId);
                 if (number == offsets.length) {
                     offsets = Arrays.copyOf(offsets, 2 * number);
                 }
             }
-            encodedBytes += Varint.bytes(offset);
+            encodedBytes += ByteWriter.varintBytes(offset);
             offsets[number] = offset;
             return this;
         }

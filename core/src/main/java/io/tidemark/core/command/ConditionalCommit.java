@@ -1,5 +1,8 @@
 package io.tidemark.core.command;
 
+import java.util.ArrayList;
+import io.tidemark.core.offset.GroupClaim;
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.Position;
@@ -95,5 +98,62 @@ public record ConditionalCommit(
     public String toString() {
         return "ConditionalCommit[timeMillis=" + timeMillis + ", positions=" + positions.size() + ", fence=" + fence
                 + "]";
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * hasFence                   0 or 1
+     * only if hasFence is 1:
+     *   groupLength, group       ASCII
+     *   scopeLength, scope       printable ASCII; may be empty
+     *   token
+     *   sequence
+     * positions                  at least 1
+     * for each position:
+     *   key                      see {@link PositionKeyCodec}
+     *   offset
+     *   condition                0 = an expected offset, 1 = ABSENT, 2 = FORWARD, 3 = ANY
+     *   expected                 only if condition is 0
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.varint(fence == null ? 0 : 1);
+        if (fence != null) {
+            body.text(fence.group());
+            body.text(fence.scope());
+            body.varint(fence.token());
+            body.varint(fence.sequence());
+        }
+        body.varint(positions().size());
+        PositionKeyCodec keys = new PositionKeyCodec();
+        for (ConditionalPosition conditional : positions()) {
+            keys.write(conditional.position().key(), body);
+            body.varint(conditional.position().offset());
+            body.varint(Math.max(0, -conditional.condition()));
+            if (conditional.condition() >= 0) {
+                body.varint(conditional.condition());
+            }
+        }
+    }
+
+    static ConditionalCommit readBody(long timeMillis, EntryReader body) {
+        Fence fence = body.readVarint("hasFence", 0, 1) == 0
+                ? null
+                : new Fence(
+                        body.readAscii("groupLength", 1, RowKey.LENGTH_MAX),
+                        body.readAscii("scopeLength", 0, GroupClaim.SCOPE_LENGTH_MAX),
+                        body.readVarint(),
+                        body.readVarint());
+        PositionKeyCodec keys = new PositionKeyCodec();
+        List<ConditionalPosition> positions = new ArrayList<>();
+        for (int left = body.readVarint("positions", 1, body.remaining()); left > 0; left--) {
+            Position position = new Position(keys.read(body), body.readVarint());
+            int condition = body.readVarint("condition", 0, (int) -ConditionalPosition.ANY);
+            positions.add(new ConditionalPosition(position, condition == 0 ? body.readVarint() : -condition));
+        }
+        return new ConditionalCommit(timeMillis, positions, fence);
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.Bookmark;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
@@ -72,5 +73,25 @@ public record CreateBookmark(long timeMillis, String name, String group) impleme
         if (rejection(editor.view()) == null) {
             editor.putBookmark(name, group, account, reason);
         }
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * nameLength, name           ASCII
+     * groupLength, group         ASCII; 0: all groups
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.text(name());
+        body.text(group());
+    }
+
+    static CreateBookmark readBody(long timeMillis, EntryReader body) {
+        String name = body.readAscii("nameLength", 1, Bookmark.NAME_LENGTH_MAX);
+        String group = body.readAscii("groupLength", 0, RowKey.LENGTH_MAX);
+        return new CreateBookmark(timeMillis, name, group);
     }
 }

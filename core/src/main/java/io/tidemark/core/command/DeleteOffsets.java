@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.RowSelection;
 
@@ -22,5 +23,15 @@ public record DeleteOffsets(long timeMillis, RowSelection rows) implements Comma
     @Override
     public void applyTo(OffsetEditor editor) {
         editor.remove(rows);
+    }
+
+    /** Writes one row selection, encoded by {@link RowSelectionCodec}. */
+    @Override
+    public void writeBody(ByteWriter body) {
+        RowSelectionCodec.write(rows(), body);
+    }
+
+    static DeleteOffsets readBody(long timeMillis, EntryReader body) {
+        return new DeleteOffsets(timeMillis, RowSelectionCodec.read(body));
     }
 }

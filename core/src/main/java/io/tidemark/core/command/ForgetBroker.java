@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.RowKey;
@@ -26,5 +27,21 @@ public record ForgetBroker(long timeMillis, String broker) implements BrokerComm
     @Override
     public void applyTo(OffsetEditor editor) {
         editor.removeClaim(broker);
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * brokerLength, broker       ASCII; 0: the default broker
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.text(broker());
+    }
+
+    static ForgetBroker readBody(long timeMillis, EntryReader body) {
+        return new ForgetBroker(timeMillis, body.readBroker());
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.OffsetEditor;
 
 /** A command that changes no position. The leader proposes it when it needs to advance the log. */
@@ -17,5 +18,15 @@ public record NoOp(long timeMillis) implements Command {
     @Override
     public void applyTo(OffsetEditor editor) {
         // The command only occupies a log index.
+    }
+
+    /** Writes no bytes. */
+    @Override
+    public void writeBody(ByteWriter body) {
+        // A NoOp has no body.
+    }
+
+    static NoOp readBody(long timeMillis, EntryReader body) {
+        return new NoOp(timeMillis);
     }
 }

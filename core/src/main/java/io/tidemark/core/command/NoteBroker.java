@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.Notice;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
@@ -43,5 +44,31 @@ public record NoteBroker(String broker, Notice notice, boolean informational) im
         if (!informational) {
             editor.putNotice(broker, notice);
         }
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * brokerLength, broker       ASCII; 0: the default broker
+     * kindLength, kind           a-z and '-'
+     * textLength, text           printable ASCII
+     * informational              0 or 1
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.text(broker());
+        body.text(notice().kind());
+        body.text(notice().text());
+        body.varint(informational() ? 1 : 0);
+    }
+
+    static NoteBroker readBody(long timeMillis, EntryReader body) {
+        String broker = body.readBroker();
+        String kind = body.readAscii("kindLength", 1, Notice.KIND_LENGTH_MAX);
+        String text = body.readAscii("textLength", 1, Notice.TEXT_LENGTH_MAX);
+        boolean informational = body.readVarint("informational", 0, 1) == 1;
+        return new NoteBroker(broker, new Notice(kind, text, timeMillis), informational);
     }
 }

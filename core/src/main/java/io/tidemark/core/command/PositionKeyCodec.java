@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 
@@ -16,14 +17,9 @@ final class PositionKeyCodec {
 
     private String row = "";
 
-    /** Returns the encoded size of the next key, in bytes. */
-    int bytes(PositionKey key) {
-        return EntryWriter.asciiBytes(next(key)) + Varint.bytes(key.queueId());
-    }
-
-    void write(PositionKey key, EntryWriter body) {
-        body.writeAscii(next(key));
-        body.writeVarint(key.queueId());
+    void write(PositionKey key, ByteWriter body) {
+        body.text(next(key));
+        body.varint(key.queueId());
     }
 
     /** Returns the row key to encode. */
@@ -33,17 +29,13 @@ final class PositionKeyCodec {
         return same ? "" : row;
     }
 
-    PositionKey read(EntryReader body) throws DamagedCommandException {
+    PositionKey read(EntryReader body) {
         String key = body.readAscii("keyLength", row.isEmpty() ? 1 : 0, RowKey.LENGTH_MAX);
         if (key.equals(row)) {
-            throw body.corruption("key=" + row + " twice in a row");
+            throw new IllegalArgumentException("key=" + row + " twice in a row");
         }
         if (!key.isEmpty()) {
-            try {
-                row = RowKey.requireValid(key);
-            } catch (IllegalArgumentException e) {
-                throw body.corruption("key", e);
-            }
+            row = RowKey.requireValid(key);
         }
         return new PositionKey(row, body.readVarint("queueId", 0, PositionKey.QUEUE_ID_MAX));
     }

@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 
@@ -24,5 +25,20 @@ public record RaiseFormatLevel(long timeMillis, int formatLevel) implements Comm
     @Override
     public void applyTo(OffsetEditor editor) {
         editor.raiseFormatLevel(formatLevel);
+    }
+
+    /** Writes the level as a varint. */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.varint(formatLevel());
+    }
+
+    static RaiseFormatLevel readBody(long timeMillis, EntryReader body) throws UnknownCommandException {
+        int level = body.readVarint("formatLevel", FormatLevel.OLDEST, Integer.MAX_VALUE);
+        if (level > FormatLevel.NEWEST) {
+            throw new UnknownCommandException(
+                    "formatLevel=" + level + ", this node supports levels up to " + FormatLevel.NEWEST);
+        }
+        return new RaiseFormatLevel(timeMillis, level);
     }
 }

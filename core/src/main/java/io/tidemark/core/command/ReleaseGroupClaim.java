@@ -1,5 +1,7 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.GroupClaim;
 import io.tidemark.core.offset.OffsetEditor;
@@ -34,5 +36,28 @@ public record ReleaseGroupClaim(long timeMillis, String group, String scope, lon
         if (rejection(editor.view()) == null) {
             editor.removeGroupClaim(group, scope);
         }
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * groupLength, group         ASCII
+     * scopeLength, scope         printable ASCII; may be empty
+     * token
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.text(group());
+        body.text(scope());
+        body.varint(token());
+    }
+
+    static ReleaseGroupClaim readBody(long timeMillis, EntryReader body) {
+        String group = body.readAscii("groupLength", 1, RowKey.LENGTH_MAX);
+        String scope = body.readAscii("scopeLength", 0, GroupClaim.SCOPE_LENGTH_MAX);
+        long token = body.readVarint();
+        return new ReleaseGroupClaim(timeMillis, group, scope, token);
     }
 }

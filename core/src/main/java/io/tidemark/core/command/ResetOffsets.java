@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.OffsetEditor;
 
 /**
@@ -24,5 +25,15 @@ public record ResetOffsets(CommitOffsets positions) implements Command {
     @Override
     public void applyTo(OffsetEditor editor) {
         positions.forEach(editor::putHeld);
+    }
+
+    /** Writes the fields of {@link CommitOffsets#writeBody}. */
+    @Override
+    public void writeBody(ByteWriter body) {
+        positions.writeBody(body);
+    }
+
+    static ResetOffsets readBody(long timeMillis, EntryReader body) {
+        return new ResetOffsets(CommitOffsets.readBody(timeMillis, body));
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
@@ -78,5 +79,43 @@ public final class RestoreOffsets implements Command {
     @Override
     public String toString() {
         return "RestoreOffsets[timeMillis=" + timeMillis + ", positions=" + offsets.size() + "]";
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * positions                  at least 1
+     * for each position, in ascending order of row key and queue id:
+     *   key                      see {@link PositionKeyCodec}
+     *   hasOffset                0 removes the position
+     *   offset                   only if hasOffset is 1
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        PositionKeyCodec keys = new PositionKeyCodec();
+        body.varint(positions());
+        offsets().forEach((key, offset) -> {
+            keys.write(key, body);
+            body.varint(offset == OffsetView.NONE ? 0 : 1);
+            if (offset != OffsetView.NONE) {
+                body.varint(offset);
+            }
+        });
+    }
+
+    static RestoreOffsets readBody(long timeMillis, EntryReader body) {
+        PositionKeyCodec keys = new PositionKeyCodec();
+        SortedMap<PositionKey, Long> offsets = new TreeMap<>();
+        for (int left = body.readVarint("positions", 1, body.remaining()); left > 0; left--) {
+            PositionKey key = keys.read(body);
+            if (!offsets.isEmpty() && key.compareTo(offsets.lastKey()) <= 0) {
+                throw new IllegalArgumentException(
+                        "key=%s queueId=%s is not in ascending order".formatted(key.row(), key.queueId()));
+            }
+            offsets.put(key, body.readVarint("hasOffset", 0, 1) == 1 ? body.readVarint() : OffsetView.NONE);
+        }
+        return RestoreOffsets.of(timeMillis, offsets);
     }
 }

@@ -1,11 +1,12 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.offset.RowSelection;
 
 /**
- * A {@link RowSelection} as a part of a command's body, version 1: which rows a delete removes, or a clone copies.
+ * A {@link RowSelection} as a part of a command's body: which rows a delete removes, or a clone copies.
  *
  * <pre>
  * topicLength, topic         ASCII; 0: any topic
@@ -17,27 +18,16 @@ final class RowSelectionCodec {
 
     private RowSelectionCodec() {}
 
-    /** Returns the encoded size of the selection, in bytes. */
-    static int bytes(RowSelection rows) {
-        return EntryWriter.asciiBytes(rows.topic())
-                + EntryWriter.asciiBytes(rows.group())
-                + EntryWriter.asciiBytes(rows.broker());
+    static void write(RowSelection rows, ByteWriter body) {
+        body.text(rows.topic());
+        body.text(rows.group());
+        body.text(rows.broker());
     }
 
-    static void write(RowSelection rows, EntryWriter body) {
-        body.writeAscii(rows.topic());
-        body.writeAscii(rows.group());
-        body.writeAscii(rows.broker());
-    }
-
-    static RowSelection read(EntryReader body) throws DamagedCommandException {
+    static RowSelection read(EntryReader body) {
         String topic = body.readAscii("topicLength", 0, RowKey.LENGTH_MAX);
         String group = body.readAscii("groupLength", 0, RowKey.LENGTH_MAX);
         String broker = body.readAscii("brokerLength", 0, RowKey.LENGTH_MAX);
-        try {
-            return new RowSelection(topic, group, broker);
-        } catch (InvalidPositionException e) {
-            throw body.corruption("selection", e);
-        }
+        return new RowSelection(topic, group, broker);
     }
 }

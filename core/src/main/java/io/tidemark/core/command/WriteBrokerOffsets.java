@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.Claim;
@@ -68,5 +69,66 @@ public record WriteBrokerOffsets(
         if (rejection(editor.view()) == null) {
             editor.write(write, timeMillis);
         }
+    }
+
+    boolean isLevelFive() {
+        return formatLevel() == FormatLevel.LINEAGE;
+    }
+
+    /**
+     * Writes these fields.
+     *
+     * <pre>
+     * token
+     * sequence
+     * seen
+     * logPosition
+     * hasMark                    0 or 1
+     * mark, skipped              only if hasMark is 1
+     * observing                  only in the types of level 5; 0 or 1
+     * lineageLength, lineage     only in the types of level 5; printable ASCII; empty only with observing or previous
+     * rows                       see {@link BrokerRowsCodec}
+     * previous                   only in the type of an admin's change; rows of the same broker
+     * </pre>
+     */
+    @Override
+    public void writeBody(ByteWriter body) {
+        body.varint(write.token());
+        body.varint(write.sequence());
+        body.varint(write.seen());
+        body.varint(write.logPosition());
+        body.varint(write.hasMark() ? 1 : 0);
+        if (write.hasMark()) {
+            body.varint(write.mark());
+            body.varint(write.skipped());
+        }
+        if (isLevelFive()) {
+            body.varint(write.observing() ? 1 : 0);
+            body.text(write.lineage());
+        }
+        BrokerRowsCodec.write(write.rows(), body);
+        if (previous() != null) {
+            BrokerRowsCodec.write(previous(), body);
+        }
+    }
+
+    static WriteBrokerOffsets readBody(long timeMillis, EntryReader body, boolean isLevelFive, boolean hasPrevious) {
+        long token = body.readVarint();
+        long sequence = body.readVarint();
+        long seen = body.readVarint();
+        long logPosition = body.readVarint();
+        boolean hasMark = body.readVarint("hasMark", 0, 1) == 1;
+        long mark = hasMark ? body.readVarint() : BrokerWrite.NO_MARK;
+        long skipped = hasMark ? body.readVarint() : 0;
+        boolean observing = isLevelFive && body.readVarint("observing", 0, 1) == 1;
+        String lineage = isLevelFive
+                ? body.readAscii("lineageLength", observing || hasPrevious ? 0 : 1, Claim.LINEAGE_LENGTH_MAX)
+                : "";
+        BrokerRows rows = BrokerRowsCodec.read(body);
+        BrokerRows previous = hasPrevious ? BrokerRowsCodec.read(body) : null;
+        return new WriteBrokerOffsets(
+                timeMillis,
+                new BrokerWrite(token, sequence, seen, logPosition, mark, skipped, rows, lineage, observing),
+                previous);
     }
 }
