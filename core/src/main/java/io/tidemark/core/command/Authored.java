@@ -1,11 +1,11 @@
 package io.tidemark.core.command;
 
-import java.util.List;
-import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.Author;
+import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A command together with its {@link Author}, so that every node can record who made a change and why. */
@@ -27,7 +27,8 @@ public record Authored(Author author, Command command) implements Command, Decid
             ChangeKind.REWIND);
 
     /** Maximum number of bytes that an author adds to an encoded command. */
-    public static final int AUTHOR_BYTES_MAX = 2 + 3 * (CommandCodec.SHORT_VARINT_BYTES_MAX + TEXT_BYTES_MAX) + 2 * CommandCodec.VARINT_BYTES_MAX;
+    public static final int AUTHOR_BYTES_MAX =
+            2 + 3 * (CommandCodec.SHORT_VARINT_BYTES_MAX + TEXT_BYTES_MAX) + 2 * CommandCodec.VARINT_BYTES_MAX;
 
     /** @throws IllegalArgumentException if the command already has an author */
     public Authored {

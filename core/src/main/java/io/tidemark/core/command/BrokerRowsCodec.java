@@ -2,7 +2,6 @@ package io.tidemark.core.command;
 
 import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 

@@ -1,12 +1,12 @@
 package io.tidemark.core.command;
 
-import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.GroupClaim;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
+import io.tidemark.core.offset.RowKey;
 import org.jspecify.annotations.Nullable;
 
 /**

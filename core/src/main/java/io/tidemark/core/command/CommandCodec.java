@@ -1,7 +1,7 @@
 package io.tidemark.core.command;
 
-import java.nio.ByteBuffer;
 import io.tidemark.core.codec.ByteWriter;
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
@@ -60,7 +60,9 @@ public final class CommandCodec {
             throw new IllegalArgumentException(
                     "length=%s, expected at most %s: %s".formatted(length, MAX_COMMAND_BYTES, command));
         }
-        return ByteBuffer.wrap(bytes).putInt(length - CHECKSUM_BYTES, checksum(bytes)).array();
+        return ByteBuffer.wrap(bytes)
+                .putInt(length - CHECKSUM_BYTES, checksum(bytes))
+                .array();
     }
 
     /** Writes an entry with zeros in place of its checksum. */
@@ -126,7 +128,8 @@ public final class CommandCodec {
             body.end();
             return command;
         } catch (IllegalArgumentException e) {
-            DamagedCommandException corrupt = new DamagedCommandException("at=" + body.position() + ": " + e.getMessage());
+            DamagedCommandException corrupt =
+                    new DamagedCommandException("at=" + body.position() + ": " + e.getMessage());
             corrupt.initCause(e);
             throw corrupt;
         }

@@ -1,13 +1,13 @@
 package io.tidemark.core.command;
 
-import java.util.ArrayList;
-import io.tidemark.core.offset.GroupClaim;
 import io.tidemark.core.codec.ByteWriter;
+import io.tidemark.core.offset.GroupClaim;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.tidemark.core.command;
 
-import java.util.ArrayList;
 import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.PositionKey;
+import java.util.ArrayList;
 import java.util.List;
 
 /**

@@ -1,7 +1,6 @@
 package io.tidemark.core.command;
 
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.offset.RowSelection;
 

@@ -1,7 +1,7 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.codec.ByteReader;
+import io.tidemark.core.codec.ByteWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

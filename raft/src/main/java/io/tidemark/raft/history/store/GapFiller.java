@@ -1,7 +1,7 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.codec.ByteReader;
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.thread.Threads;

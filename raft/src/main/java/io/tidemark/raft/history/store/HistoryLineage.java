@@ -1,7 +1,7 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.codec.ByteReader;
+import io.tidemark.core.codec.ByteWriter;
 
 /**
  * The cluster whose history a store holds, and the cluster whose log it continues. After a restore, the old and the

@@ -1,7 +1,7 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.codec.ByteReader;
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.TableSummary;
 
 /** A state of the table: the index and time of its last entry. */

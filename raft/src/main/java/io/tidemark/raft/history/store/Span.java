@@ -1,7 +1,7 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.codec.ByteReader;
+import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.raft.history.AsOf;
 
 /** The entries after one state of the table, up to and including a later state. */
