@@ -97,10 +97,7 @@ class FormatLevelClusterTest {
                 "--server",
                 addresses(List.of(leader)));
 
-        try (TidemarkClient client =
-                cluster.clientBuilder().servers(follower.address().toString()).build()) {
-            Patience.untilResponse(() -> client.commit(new Position(OF_LEVEL_TWO, 7)));
-        }
+        follower.awaitOutput("raised the cluster's format level to 5");
         assertThat(cluster.awaitLeader()).isEqualTo(leader);
         assertThat(follower.stop()).isZero();
         upgraded.clear();

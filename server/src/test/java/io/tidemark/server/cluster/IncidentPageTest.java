@@ -1,5 +1,6 @@
 package io.tidemark.server.cluster;
 
+import io.tidemark.core.version.BuildVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -157,7 +158,7 @@ class IncidentPageTest {
 
     /** Returns the response's revision, or 0 if it has none. */
     private static long call(RawClient client, int code, ExtFields fields, byte[] body) throws Exception {
-        RemotingCommand response = client.call(RemotingCommand.request(code, 1, fields, body));
+        RemotingCommand response = client.call(RemotingCommand.request(code, 1, fields.with(FieldName.VERSION, BuildVersion.CURRENT), body));
         assertThat(response.code()).as("%s", response.remark()).isZero();
         return response.extFields().nonNegativeOr(FieldName.REVISION, 0);
     }

@@ -1,5 +1,7 @@
 package io.tidemark.server.cluster;
 
+import io.tidemark.core.version.BuildVersion;
+import io.tidemark.core.protocol.FieldName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -216,7 +218,7 @@ class MonitoredClusterTest {
                         master,
                         "",
                         peers,
-                        null,
+                        List.of(),
                         Map.of(),
                         Map.of(),
                         null,
@@ -232,7 +234,7 @@ class MonitoredClusterTest {
                         slave,
                         "link",
                         List.of(),
-                        null,
+                        List.of(),
                         Map.of(),
                         Map.of(),
                         null,
@@ -243,7 +245,7 @@ class MonitoredClusterTest {
 
     private static ExtFields call(ClusterNode node, int code, ExtFields fields, byte[] body) throws Exception {
         try (RawClient client = RawClient.connect(node.address())) {
-            RemotingCommand response = client.call(RemotingCommand.request(code, 1, fields, body));
+            RemotingCommand response = client.call(RemotingCommand.request(code, 1, fields.with(FieldName.VERSION, BuildVersion.CURRENT), body));
             assertThat(response.code()).as(response.remark()).isZero();
             return response.extFields();
         }
