@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.InstalledProgram;
@@ -94,6 +95,7 @@ class MonitoringFilesTest {
                 NodeMetrics metrics = new NodeMetrics(Duration.ZERO)) {
             metrics.watch(store, () -> true, () -> 0);
             metrics.watchBrokers(store, new BrokerNames(""));
+            store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
             store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "10.0.0.7:10911", 1, false)));
             store.changeAndWait(TableChange.note("", "failed", "text"));
             BrokerMembers members = new BrokerMembers(store, new BrokerNames(""));
