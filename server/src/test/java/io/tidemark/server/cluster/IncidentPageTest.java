@@ -1,6 +1,5 @@
 package io.tidemark.server.cluster;
 
-import io.tidemark.core.version.BuildVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -17,6 +16,7 @@ import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.failover.cluster.Browser;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
@@ -158,7 +158,8 @@ class IncidentPageTest {
 
     /** Returns the response's revision, or 0 if it has none. */
     private static long call(RawClient client, int code, ExtFields fields, byte[] body) throws Exception {
-        RemotingCommand response = client.call(RemotingCommand.request(code, 1, fields.with(FieldName.VERSION, BuildVersion.CURRENT), body));
+        RemotingCommand response = client.call(
+                RemotingCommand.request(code, 1, fields.with(FieldName.VERSION, BuildVersion.CURRENT), body));
         assertThat(response.code()).as("%s", response.remark()).isZero();
         return response.extFields().nonNegativeOr(FieldName.REVISION, 0);
     }

@@ -1,7 +1,5 @@
 package io.tidemark.server.cluster;
 
-import io.tidemark.core.version.BuildVersion;
-import io.tidemark.core.protocol.FieldName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +12,7 @@ import io.tidemark.client.TidemarkConnection;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.lag.QueueDetails;
@@ -25,6 +24,7 @@ import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.tls.TlsFiles;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.failover.cluster.Browser;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.InstalledProgram;
@@ -245,7 +245,8 @@ class MonitoredClusterTest {
 
     private static ExtFields call(ClusterNode node, int code, ExtFields fields, byte[] body) throws Exception {
         try (RawClient client = RawClient.connect(node.address())) {
-            RemotingCommand response = client.call(RemotingCommand.request(code, 1, fields.with(FieldName.VERSION, BuildVersion.CURRENT), body));
+            RemotingCommand response = client.call(
+                    RemotingCommand.request(code, 1, fields.with(FieldName.VERSION, BuildVersion.CURRENT), body));
             assertThat(response.code()).as(response.remark()).isZero();
             return response.extFields();
         }
