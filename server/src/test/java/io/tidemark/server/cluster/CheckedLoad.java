@@ -3,7 +3,6 @@ package io.tidemark.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.history.ReadYourWritesChecker;
 import io.tidemark.failover.load.ClientLoad;
 import io.tidemark.failover.load.LoadShape;
 import io.tidemark.failover.load.Observations;
@@ -52,14 +51,6 @@ final class CheckedLoad implements AutoCloseable {
      */
     void finish() {
         assertThat(violations()).as("what clients saw").isEmpty();
-    }
-
-    /** Like {@link #finish}, for a cluster with nodes of the first release, which does not promise read-your-writes. */
-    void finishWithoutReadYourWrites() {
-        assertThat(violations())
-                .filteredOn(violation -> !violation.startsWith(ReadYourWritesChecker.class.getSimpleName()))
-                .as("what clients saw")
-                .isEmpty();
     }
 
     private List<String> violations() {
