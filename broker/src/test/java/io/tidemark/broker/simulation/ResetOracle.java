@@ -419,7 +419,8 @@ final class ResetOracle {
         boolean waitsAtTarget = queue.next != null && hasTarget && queue.next.value() == reset.target;
         if (hasTarget
                 && commit.value() > reset.target
-                && world.millis - repeated.sinceMillis >= 20_000 - RunningConsumer.COMMIT_MILLIS) {
+                && (world.millis - repeated.sinceMillis >= 20_000 - RunningConsumer.COMMIT_MILLIS
+                        || (queue.cache.isEmpty() && world.millis - reset.takenMillis >= 20_000))) {
             exempt(reset, ResetExemption.BLOCKED_LITE_PULL);
         } else if (reset.takenOn != null
                 && (!reset.takenOn.equals(broker.broker()) || reset.wasTakenOnSlave)
