@@ -34,7 +34,7 @@ public final class FormatLevel {
     private FormatLevel() {}
 
     /** Returns the lowest level that can store a valid {@linkplain RowKey row key}. */
-    static int ofRow(String row) {
+    public static int ofRow(String row) {
         String topic = RowKey.topic(row);
         boolean extended = topic.length() > OLDEST_TOPIC_LENGTH_MAX
                 || RowKey.group(row).length() > OLDEST_GROUP_LENGTH_MAX
@@ -44,7 +44,7 @@ public final class FormatLevel {
     }
 
     /** Returns whether these bytes are a valid {@code topic@group} that every level can store. */
-    static boolean isOldestRow(byte[] text, int length) {
+    public static boolean isOldestRow(byte[] text, int length) {
         int topicLength = NameRules.plainEnd(text, 0, length);
         int groupLength = length - topicLength - 1;
         return topicLength > 0

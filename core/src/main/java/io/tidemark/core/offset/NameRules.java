@@ -9,7 +9,7 @@ import java.util.Arrays;
  * names from the names of groups, brokers and clusters, and broker and cluster names can contain dots.
  * {@link FormatLevel} defines which of these names a cluster can store.
  */
-final class NameRules {
+public final class NameRules {
 
     static final int TOPIC_LENGTH_MAX = 127;
 
@@ -41,7 +41,7 @@ final class NameRules {
     private NameRules() {}
 
     /** Checks the part of {@code text} that names a topic. */
-    static void requireTopic(String text, int from, int to) {
+    public static void requireTopic(String text, int from, int to) {
         if (text.startsWith(RETRY_PREFIX, from)) {
             require(Field.TOPIC, text, from, to, DERIVED_TOPIC_LENGTH_MAX, PLAIN | DOT | PLUS);
         } else {
@@ -51,12 +51,12 @@ final class NameRules {
     }
 
     /** Checks the part of {@code text} that names a group. */
-    static void requireGroup(String text, int from, int to) {
+    public static void requireGroup(String text, int from, int to) {
         require(Field.GROUP, text, from, to, GROUP_LENGTH_MAX, PLAIN);
     }
 
     /** Checks the part of {@code text} that names a broker. */
-    static void requireBroker(String text, int from, int to) {
+    public static void requireBroker(String text, int from, int to) {
         require(Field.BROKER, text, from, to, BROKER_LENGTH_MAX, PLAIN | DOT);
     }
 

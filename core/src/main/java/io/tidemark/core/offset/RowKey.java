@@ -108,11 +108,11 @@ public final class RowKey {
     }
 
     /** Returns what follows {@code topic@group} in the keys of a broker, whose name it checks. */
-    static String suffix(String broker) {
+    public static String suffix(String broker) {
         return requireBroker(broker).isEmpty() ? "" : SEPARATOR + broker;
     }
 
-    static void requireTopicAtGroup(String topicAtGroup) {
+    public static void requireTopicAtGroup(String topicAtGroup) {
         int afterTopic = topicAtGroup.indexOf(SEPARATOR);
         if (afterTopic < 0) {
             throw new InvalidPositionException(Field.GROUP, "row has no '@', expected topic@group");

@@ -11,7 +11,7 @@ public final class Words {
 
     private Words() {}
 
-    static String number(long value) {
+    public static String number(long value) {
         return String.format(Locale.ROOT, "%,d", value);
     }
 
@@ -25,7 +25,7 @@ public final class Words {
         return some(names.subList(0, Math.min(names.size(), NAMED_MAX)), names.size());
     }
 
-    static String some(List<String> first, long all) {
+    public static String some(List<String> first, long all) {
         return String.join(", ", first) + (all > first.size() ? " and " + number(all - first.size()) + " more" : "");
     }
 
@@ -41,7 +41,7 @@ public final class Words {
         return Instant.ofEpochSecond(millis / 1_000).toString();
     }
 
-    static String duration(long millis) {
+    public static String duration(long millis) {
         return duration(Duration.ofMillis(millis));
     }
 

@@ -97,7 +97,7 @@ public record MemberReport(
             skippedGroups = List.copyOf(skippedGroups);
         }
 
-        boolean isOfMaster() {
+        public boolean isOfMaster() {
             return role.equals("master") || role.equals("acting-master");
         }
     }

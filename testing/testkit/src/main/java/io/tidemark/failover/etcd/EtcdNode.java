@@ -111,7 +111,7 @@ public final class EtcdNode {
     }
 
     /** Sends SIGKILL and waits for the exit. */
-    void kill() throws InterruptedException {
+    public void kill() throws InterruptedException {
         Process running = running();
         running.destroyForcibly();
         int code = running.waitFor();
@@ -121,12 +121,12 @@ public final class EtcdNode {
     }
 
     /** Sends SIGSTOP. */
-    void pause() {
+    public void pause() {
         Signals.send("STOP", running());
     }
 
     /** Sends SIGCONT. */
-    void resume() {
+    public void resume() {
         Signals.send("CONT", running());
     }
 
@@ -143,17 +143,17 @@ public final class EtcdNode {
      *
      * @throws IOException after a rejection or a timeout; the put may still be applied
      */
-    void put(String key, long value) throws IOException {
+    public void put(String key, long value) throws IOException {
         put(key, value, RESPONSE_TIMEOUT);
     }
 
     /** As {@link #put(String, long)}, with another timeout. */
-    void put(String key, long value, Duration timeout) throws IOException {
+    public void put(String key, long value, Duration timeout) throws IOException {
         call("/v3/kv/put", Map.of("key", base64(key), "value", base64(Long.toString(value))), timeout);
     }
 
     /** Reads a value, linearizably. */
-    void get(String key) throws IOException {
+    public void get(String key) throws IOException {
         call("/v3/kv/range", Map.of("key", base64(key)), RESPONSE_TIMEOUT);
     }
 
