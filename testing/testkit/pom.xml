@@ -14,7 +14,6 @@
     <name>Tidemark testkit</name>
     <description>
         What the tests and harnesses share: processes, a local cluster, RocketMQ's servers, loads and history checkers.
-        Classes in io.tidemark.failover were released under these names and keep them.
     </description>
 
     <dependencies>

@@ -2,7 +2,7 @@ package io.tidemark.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.testkit.Fixture;
 import java.io.IOException;
 import java.nio.file.Files;

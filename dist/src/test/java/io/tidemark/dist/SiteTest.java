@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

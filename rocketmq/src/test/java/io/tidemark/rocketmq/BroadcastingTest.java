@@ -4,7 +4,7 @@ import static io.tidemark.rocketmq.TwinGroups.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.client.BrokerQueues;
 import io.tidemark.client.ServerAddress;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.time.Instant;
 import java.util.Optional;
 import org.apache.rocketmq.common.message.MessageQueue;

@@ -25,7 +25,7 @@ import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.tidemark.rocketmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqJars;
 import java.io.IOException;
 import java.nio.file.Files;

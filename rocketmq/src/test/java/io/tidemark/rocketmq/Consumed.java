@@ -2,7 +2,7 @@ package io.tidemark.rocketmq;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Queue;

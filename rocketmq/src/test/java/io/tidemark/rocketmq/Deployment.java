@@ -1,9 +1,9 @@
 package io.tidemark.rocketmq;
 
 import io.tidemark.client.TidemarkClient;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.ScriptLauncher;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ScriptLauncher;
 import io.tidemark.testkit.RocketMqServer;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.tidemark.rocketmq;
 import static io.tidemark.rocketmq.TwinGroups.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.rocketmq.common.message.MessageQueue;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.tidemark.rocketmq;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.tidemark.rocketmq;
 
 import static java.util.Objects.requireNonNull;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;

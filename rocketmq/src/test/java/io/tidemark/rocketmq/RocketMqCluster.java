@@ -3,7 +3,7 @@ package io.tidemark.rocketmq;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqLauncher;
 import io.tidemark.testkit.RocketMqServer;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.tidemark.rocketmq;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqLauncher;
 import java.io.File;
 import java.io.IOException;

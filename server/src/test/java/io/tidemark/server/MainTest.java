@@ -2,7 +2,7 @@ package io.tidemark.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.server.StoreFactory.OpenStore;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.core.access.Permission;
 import io.tidemark.core.tls.TlsFiles;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Caller;

@@ -3,10 +3,10 @@ package io.tidemark.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.tls.IdentityFiles;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.cluster.JavaProcess;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.JavaProcess;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

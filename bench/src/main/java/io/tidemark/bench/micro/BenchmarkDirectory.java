@@ -1,6 +1,6 @@
 package io.tidemark.bench.micro;
 
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.tidemark.bench.micro;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;

@@ -1,7 +1,7 @@
 package io.tidemark.bench.peer;
 
 import io.tidemark.client.ServerAddress;
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.tidemark.bench.peer;
 
 import static java.util.stream.Collectors.joining;
 
-import io.tidemark.failover.etcd.EtcdNode;
+import io.tidemark.testkit.cluster.EtcdNode;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;

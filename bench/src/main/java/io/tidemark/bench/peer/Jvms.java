@@ -1,7 +1,7 @@
 package io.tidemark.bench.peer;
 
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.tidemark.bench.peer;
 
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

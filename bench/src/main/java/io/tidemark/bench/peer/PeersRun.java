@@ -1,7 +1,7 @@
 package io.tidemark.bench.peer;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.tidemark.bench.peer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

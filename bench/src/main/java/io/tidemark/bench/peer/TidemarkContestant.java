@@ -1,8 +1,8 @@
 package io.tidemark.bench.peer;
 
 import io.tidemark.bench.scale.NodeUsage;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.ScriptLauncher;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ScriptLauncher;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.tidemark.bench.peer;
 
 import io.tidemark.bench.scale.BrokerWrites;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.tidemark.bench.scale;
 
 import io.tidemark.broker.settings.PluginSettings;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

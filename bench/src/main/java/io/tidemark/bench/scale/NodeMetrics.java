@@ -2,7 +2,7 @@ package io.tidemark.bench.scale;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;

@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.tidemark.broker.settings.PluginSettings;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

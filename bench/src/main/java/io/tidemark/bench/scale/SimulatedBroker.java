@@ -14,7 +14,7 @@ import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.TidemarkConnection;
 import io.tidemark.broker.wire.Write;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.tls.IdentityFiles;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.ScriptLauncher;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ScriptLauncher;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.core.tls.IdentityFiles;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.ScriptLauncher;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ScriptLauncher;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.core.tls.IdentityFiles;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

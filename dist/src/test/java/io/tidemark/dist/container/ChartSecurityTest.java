@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.tls.Identity;
 import io.tidemark.core.tls.IdentityFiles;
 import io.tidemark.core.tls.PemFile;
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.tidemark.dist.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;

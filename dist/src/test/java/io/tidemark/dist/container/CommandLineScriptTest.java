@@ -3,7 +3,7 @@ package io.tidemark.dist.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.version.BuildVersion;
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,9 +3,9 @@ package io.tidemark.dist.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.version.BuildVersion;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

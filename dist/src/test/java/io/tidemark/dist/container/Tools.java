@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.InstalledProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.InstalledProgram;
 import java.nio.file.Path;
 import java.util.List;
 

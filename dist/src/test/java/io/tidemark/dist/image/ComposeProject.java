@@ -3,7 +3,7 @@ package io.tidemark.dist.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.start.ForeignClusterException;
 import io.tidemark.raft.start.WrongNodeException;

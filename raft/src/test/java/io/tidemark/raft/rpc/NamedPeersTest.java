@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.alipay.sofa.jraft.error.ConnectionFailureException;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.tls.TlsFiles;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.thread.ResourceStack;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.tls.IdentityFiles;
 import io.tidemark.core.tls.TlsFiles;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.thread.Threads;
 import java.io.IOException;

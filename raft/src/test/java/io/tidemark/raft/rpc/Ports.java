@@ -3,7 +3,7 @@ package io.tidemark.raft.rpc;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import io.tidemark.core.offset.TableSummary;
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.raft.start.Troubles;
 import java.io.IOException;
 import java.io.OutputStream;

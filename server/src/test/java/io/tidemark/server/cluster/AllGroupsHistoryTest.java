@@ -9,7 +9,7 @@ import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.tidemark.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.TidemarkMain;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.server.cluster;
 
-import static io.tidemark.failover.cluster.ClusterNode.REPLICATION_FAULT;
+import static io.tidemark.testkit.cluster.ClusterNode.REPLICATION_FAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,9 +9,9 @@ import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.disk.SmallDisks;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.disk.SmallDisks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.cli.TidemarkMain;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.testkit.OwnThread;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,7 +1,7 @@
 package io.tidemark.server.cluster;
 
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.ServerLauncher;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ServerLauncher;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

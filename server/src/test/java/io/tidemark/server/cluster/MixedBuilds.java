@@ -2,8 +2,8 @@ package io.tidemark.server.cluster;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tidemark.failover.cluster.ScriptLauncher;
-import io.tidemark.failover.cluster.ServerLauncher;
+import io.tidemark.testkit.cluster.ScriptLauncher;
+import io.tidemark.testkit.cluster.ServerLauncher;
 import io.tidemark.testkit.Release;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.tidemark.server.cluster;
 
 import static java.util.stream.Collectors.joining;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.ServerLauncher;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.ServerLauncher;
 import io.tidemark.raft.storage.RocksDbLibrary;
 import io.tidemark.server.Main;
 import java.io.File;

@@ -2,7 +2,7 @@ package io.tidemark.server.cluster;
 
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.rocketmq.remoting.CommandCustomHeader;

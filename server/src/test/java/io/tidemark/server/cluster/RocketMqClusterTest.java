@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package io.tidemark.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.testkit.Release;
 import io.tidemark.testkit.TestSeed;
 import java.nio.file.Path;

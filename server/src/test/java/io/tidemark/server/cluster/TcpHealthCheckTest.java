@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.client.ServerAddress;
 import io.tidemark.core.tls.IdentityFiles;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;

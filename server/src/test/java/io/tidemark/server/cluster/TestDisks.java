@@ -2,7 +2,7 @@ package io.tidemark.server.cluster;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tidemark.failover.disk.SmallDisks;
+import io.tidemark.testkit.disk.SmallDisks;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.SteeredClock;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.SteeredClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestSigner;
 import io.tidemark.core.protocol.lag.QueueReportBody;
-import io.tidemark.failover.cluster.Browser;
+import io.tidemark.testkit.cluster.Browser;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;

@@ -9,7 +9,7 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.tidemark.core.tls.TlsFiles;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.remoting.CapturedLog;
 import io.tidemark.server.settings.HttpSettings;

@@ -1,6 +1,6 @@
 package io.tidemark.server.http;
 
-import io.tidemark.failover.cluster.Browser;
+import io.tidemark.testkit.cluster.Browser;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

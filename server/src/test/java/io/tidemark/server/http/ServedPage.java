@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.protocol.CommitOffsetsBody;
-import io.tidemark.failover.cluster.Browser;
+import io.tidemark.testkit.cluster.Browser;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.remoting.ServedStore;

@@ -8,7 +8,7 @@ import io.tidemark.core.protocol.PositionList;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.RequestSigner;
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;

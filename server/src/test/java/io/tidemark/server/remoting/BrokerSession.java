@@ -22,7 +22,7 @@ import io.tidemark.core.protocol.RequestSigner;
 import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.core.protocol.WatchBrokerRequestHeader;
 import io.tidemark.core.protocol.WriteBrokerRequestHeader;
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.raft.TableChange;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.ResponseCode;
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.server.settings.LimitSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

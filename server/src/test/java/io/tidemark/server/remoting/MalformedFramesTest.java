@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.SerializeType;
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.wire.RawClient;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

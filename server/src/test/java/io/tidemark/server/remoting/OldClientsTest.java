@@ -10,7 +10,7 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestSigner;
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.start.Troubles;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.core.tls.TlsFiles;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import io.tidemark.server.settings.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Files;

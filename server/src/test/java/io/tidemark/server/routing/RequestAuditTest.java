@@ -12,7 +12,7 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.RequestSigner;
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.audit.AuditLog;

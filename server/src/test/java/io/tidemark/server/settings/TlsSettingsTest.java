@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.core.tls.TlsFiles;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,7 @@ package io.tidemark.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

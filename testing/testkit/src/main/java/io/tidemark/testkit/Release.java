@@ -1,6 +1,5 @@
 package io.tidemark.testkit;
 
-import io.tidemark.failover.report.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

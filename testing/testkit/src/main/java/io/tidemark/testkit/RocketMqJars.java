@@ -1,8 +1,7 @@
 package io.tidemark.testkit;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

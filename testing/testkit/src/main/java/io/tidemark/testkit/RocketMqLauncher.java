@@ -1,6 +1,6 @@
 package io.tidemark.testkit;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

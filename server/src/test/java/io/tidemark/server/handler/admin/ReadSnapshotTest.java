@@ -8,7 +8,7 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.SnapshotPartHeader;
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.server.remoting.ServedStore;

@@ -14,7 +14,7 @@ import io.tidemark.core.protocol.RequestSigner;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.remoting.BrokerSession;

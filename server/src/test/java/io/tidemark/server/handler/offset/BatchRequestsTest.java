@@ -10,7 +10,7 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.QueryOffsetsBody;
 import io.tidemark.core.protocol.QueryOffsetsResponseBody;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.failover.wire.CountedBatch;
+import io.tidemark.testkit.wire.CountedBatch;
 import io.tidemark.server.remoting.RequestFixture;
 import io.tidemark.server.remoting.ServedStore;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.lag.QueueReportBody;
-import io.tidemark.failover.wire.WireRequests;
+import io.tidemark.testkit.wire.WireRequests;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.MqAdmin;

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.ReadConsistency;
 import io.tidemark.raft.StoreFailure;

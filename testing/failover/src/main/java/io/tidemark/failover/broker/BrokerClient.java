@@ -20,7 +20,7 @@ import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.core.protocol.WatchBrokerRequestHeader;
 import io.tidemark.core.protocol.WatchResponseHeader;
 import io.tidemark.core.protocol.WriteBrokerRequestHeader;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.history.broker.Action;
 import io.tidemark.failover.history.broker.Action.Claim;
 import io.tidemark.failover.history.broker.Action.Clone;

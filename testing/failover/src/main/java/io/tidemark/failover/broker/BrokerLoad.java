@@ -1,6 +1,6 @@
 package io.tidemark.failover.broker;
 
-import io.tidemark.failover.history.Verdict;
+import io.tidemark.testkit.history.Verdict;
 import java.util.List;
 
 /** Clients that send the broker plug-in's requests while a fault runs. The fault's thread owns this object. */

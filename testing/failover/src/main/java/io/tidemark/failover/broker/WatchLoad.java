@@ -1,7 +1,7 @@
 package io.tidemark.failover.broker;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.history.Verdict;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.history.Verdict;
 import io.tidemark.failover.history.broker.Action.Change;
 import io.tidemark.failover.history.broker.Action.Clone;
 import io.tidemark.failover.history.broker.Action.Delete;

@@ -1,6 +1,6 @@
 package io.tidemark.failover.bug;
 
-import io.tidemark.failover.cluster.ServerLauncher;
+import io.tidemark.testkit.cluster.ServerLauncher;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.FaultResult;
 import io.tidemark.failover.run.FaultRun;

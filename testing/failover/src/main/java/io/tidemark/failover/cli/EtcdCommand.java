@@ -1,9 +1,9 @@
 package io.tidemark.failover.cli;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.etcd.EtcdInjury;
 import io.tidemark.failover.etcd.EtcdRun;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import io.tidemark.failover.report.ReportPage;
 import io.tidemark.failover.report.RunResults;
 import io.tidemark.failover.run.FaultResult;

@@ -2,7 +2,7 @@ package io.tidemark.failover.cli;
 
 import io.tidemark.failover.fault.FaultCatalog;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.failover.run.Requirement;
+import io.tidemark.testkit.Requirement;
 import java.io.PrintWriter;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;

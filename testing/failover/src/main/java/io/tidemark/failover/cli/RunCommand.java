@@ -1,9 +1,9 @@
 package io.tidemark.failover.cli;
 
-import io.tidemark.failover.cluster.ScriptLauncher;
+import io.tidemark.testkit.cluster.ScriptLauncher;
 import io.tidemark.failover.fault.FaultCatalog;
-import io.tidemark.failover.load.LoadShape;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.load.LoadShape;
+import io.tidemark.testkit.Machine;
 import io.tidemark.failover.report.ReportPage;
 import io.tidemark.failover.report.RunResults;
 import io.tidemark.failover.run.Fault;

@@ -1,12 +1,13 @@
 package io.tidemark.failover.etcd;
 
+import io.tidemark.testkit.cluster.EtcdNode;
 import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.Cut;
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.cluster.NodeNetwork;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.Cut;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.NodeNetwork;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;

@@ -1,8 +1,9 @@
 package io.tidemark.failover.etcd;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.load.ClientThreads;
-import io.tidemark.failover.load.LoadShape;
+import io.tidemark.testkit.cluster.EtcdNode;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.load.ClientThreads;
+import io.tidemark.testkit.load.LoadShape;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,11 @@
 package io.tidemark.failover.etcd;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.load.LoadShape;
+import io.tidemark.testkit.cluster.EtcdNode;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.load.LoadShape;
 import io.tidemark.failover.run.CommitSeries;
 import io.tidemark.failover.run.FaultResult;
-import io.tidemark.failover.run.Requirement;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.RoundResult;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.Filler;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.Filler;
+import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.GapLimit;
 import io.tidemark.failover.run.Round;

@@ -1,7 +1,7 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.load.LoyalClients;
-import io.tidemark.failover.load.LoyalClients.Told;
+import io.tidemark.testkit.load.LoyalClients;
+import io.tidemark.testkit.load.LoyalClients.Told;
 import io.tidemark.failover.run.Round;
 import java.time.Duration;
 import java.util.Comparator;

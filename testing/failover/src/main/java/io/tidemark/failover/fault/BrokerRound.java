@@ -2,9 +2,9 @@ package io.tidemark.failover.fault;
 
 import io.tidemark.failover.broker.BrokerLoad;
 import io.tidemark.failover.broker.BrokerRecorder;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.history.Verdict;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.history.Verdict;
 import io.tidemark.failover.history.broker.BrokerOperation;
 import io.tidemark.failover.run.Round;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.tidemark.failover.fault;
 
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.run.Round;
 import java.util.Optional;
 

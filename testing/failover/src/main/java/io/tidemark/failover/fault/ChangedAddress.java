@@ -2,10 +2,10 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.NodeNames;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.NodeNames;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.failover.run.Requirement;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
 import java.io.IOException;

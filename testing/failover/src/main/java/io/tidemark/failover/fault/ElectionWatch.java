@@ -1,7 +1,7 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.load.ClientError;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.load.ClientError;
 import io.tidemark.failover.run.Round;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.disk.FileDamage;
-import io.tidemark.failover.disk.LogDamage;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.disk.FileDamage;
+import io.tidemark.testkit.disk.LogDamage;
 import io.tidemark.failover.run.Round;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.failover.cluster.BitFlips;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.NodeLog;
+import io.tidemark.testkit.cluster.BitFlips;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.NodeLog;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.failover.run.Requirement;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.MemberChanges;
-import io.tidemark.failover.cluster.ReplaceCommand;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.MemberChanges;
+import io.tidemark.testkit.cluster.ReplaceCommand;
+import io.tidemark.testkit.Machine;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.failover.run.Requirement;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.load.LoyalClients;
+import io.tidemark.testkit.load.LoyalClients;
 import io.tidemark.failover.run.Round;
 import java.util.List;
 

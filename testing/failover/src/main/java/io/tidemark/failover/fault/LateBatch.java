@@ -6,11 +6,11 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
-import io.tidemark.failover.wire.MessageFields;
-import io.tidemark.failover.wire.RaftPortClient;
+import io.tidemark.testkit.wire.MessageFields;
+import io.tidemark.testkit.wire.RaftPortClient;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -7,11 +7,11 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.ResponseCode;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.disk.SmallDisks;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.disk.SmallDisks;
 import io.tidemark.failover.run.Round;
-import io.tidemark.failover.wire.RawClient;
-import io.tidemark.failover.wire.WireRequests;
+import io.tidemark.testkit.wire.RawClient;
+import io.tidemark.testkit.wire.WireRequests;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import java.time.Duration;

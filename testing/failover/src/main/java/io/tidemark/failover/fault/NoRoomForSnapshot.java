@@ -1,13 +1,13 @@
 package io.tidemark.failover.fault;
 
-import static io.tidemark.failover.cluster.ClusterNode.REPLICATION_FAULT;
+import static io.tidemark.testkit.cluster.ClusterNode.REPLICATION_FAULT;
 
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.disk.SmallDisks;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.disk.SmallDisks;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.failover.run.Requirement;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
 import java.io.IOException;

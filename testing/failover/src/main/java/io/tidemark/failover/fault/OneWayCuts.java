@@ -1,11 +1,11 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.Cut;
-import io.tidemark.failover.cluster.NodeNetwork;
-import io.tidemark.failover.load.LoyalClients;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.Cut;
+import io.tidemark.testkit.cluster.NodeNetwork;
+import io.tidemark.testkit.load.LoyalClients;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.failover.run.Requirement;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
 import java.time.Duration;
 import java.util.ArrayList;

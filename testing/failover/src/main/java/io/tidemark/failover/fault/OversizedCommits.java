@@ -5,7 +5,7 @@ import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;

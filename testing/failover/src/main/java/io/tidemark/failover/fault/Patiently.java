@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.time.Duration;
 import java.util.Optional;
 

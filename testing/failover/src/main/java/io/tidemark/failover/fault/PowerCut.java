@@ -1,9 +1,9 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.disk.LossyDisks;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.disk.LossyDisks;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.failover.run.Requirement;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
 import java.io.IOException;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.ForgedOffsets;
-import io.tidemark.failover.disk.FileDamage;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ForgedOffsets;
+import io.tidemark.testkit.disk.FileDamage;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.failover.run.Requirement;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
 import java.io.IOException;

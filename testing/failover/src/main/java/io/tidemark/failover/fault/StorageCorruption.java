@@ -2,8 +2,8 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.disk.FileDamage;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.disk.FileDamage;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;

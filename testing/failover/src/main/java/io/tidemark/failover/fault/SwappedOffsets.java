@@ -2,8 +2,8 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.ForgedOffsets;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ForgedOffsets;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import java.nio.file.Path;

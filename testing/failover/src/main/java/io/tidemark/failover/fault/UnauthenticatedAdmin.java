@@ -1,10 +1,10 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
-import io.tidemark.failover.wire.RaftAdminRequest;
-import io.tidemark.failover.wire.RaftPortClient;
+import io.tidemark.testkit.wire.RaftAdminRequest;
+import io.tidemark.testkit.wire.RaftPortClient;
 import java.util.Set;
 import java.util.stream.Collectors;
 

@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import java.io.IOException;

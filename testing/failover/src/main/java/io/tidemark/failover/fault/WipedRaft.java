@@ -1,7 +1,7 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.ForgedOffsets;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ForgedOffsets;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.tidemark.failover.run;
 
-import io.tidemark.failover.history.History;
-import io.tidemark.failover.history.Operation;
-import io.tidemark.failover.history.OperationKind;
-import io.tidemark.failover.history.Outcome;
+import io.tidemark.testkit.history.History;
+import io.tidemark.testkit.history.Operation;
+import io.tidemark.testkit.history.OperationKind;
+import io.tidemark.testkit.history.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

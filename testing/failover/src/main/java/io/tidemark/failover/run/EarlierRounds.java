@@ -3,7 +3,7 @@ package io.tidemark.failover.run;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.tidemark.failover.run;
 
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.Requirement;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,14 @@
 package io.tidemark.failover.run;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.ServerLauncher;
-import io.tidemark.failover.history.History;
-import io.tidemark.failover.history.HistoryFile;
-import io.tidemark.failover.load.ClientLoad;
-import io.tidemark.failover.load.Observations;
+import io.tidemark.testkit.Checks;
+import io.tidemark.testkit.Requirement;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ServerLauncher;
+import io.tidemark.testkit.history.History;
+import io.tidemark.testkit.history.HistoryFile;
+import io.tidemark.testkit.load.ClientLoad;
+import io.tidemark.testkit.load.Observations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

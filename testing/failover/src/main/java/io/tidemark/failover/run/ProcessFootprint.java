@@ -2,8 +2,8 @@ package io.tidemark.failover.run;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 
 /** The nodes' open files, threads and bytes of Raft data before a fault. Whatever a fault adds must be released. */

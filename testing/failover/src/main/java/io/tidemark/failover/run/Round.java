@@ -1,10 +1,10 @@
 package io.tidemark.failover.run;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.NodeNetwork;
-import io.tidemark.failover.load.ClientLoad;
-import io.tidemark.failover.load.Observations;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.NodeNetwork;
+import io.tidemark.testkit.load.ClientLoad;
+import io.tidemark.testkit.load.Observations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.tidemark.failover.run;
 
-import io.tidemark.failover.load.LoadShape;
+import io.tidemark.testkit.load.LoadShape;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

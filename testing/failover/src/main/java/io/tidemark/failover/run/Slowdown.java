@@ -1,9 +1,9 @@
 package io.tidemark.failover.run;
 
-import io.tidemark.failover.history.History;
-import io.tidemark.failover.history.Operation;
-import io.tidemark.failover.history.OperationKind;
-import io.tidemark.failover.history.Outcome;
+import io.tidemark.testkit.history.History;
+import io.tidemark.testkit.history.Operation;
+import io.tidemark.testkit.history.OperationKind;
+import io.tidemark.testkit.history.Outcome;
 import java.util.stream.DoubleStream;
 
 /** The factor by which a fault raises the p99 latency of acknowledged commits. */

@@ -1,8 +1,8 @@
 package io.tidemark.failover.run;
 
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.NodeNetwork;
-import io.tidemark.failover.cluster.ServerLauncher;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.NodeNetwork;
+import io.tidemark.testkit.cluster.ServerLauncher;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.tidemark.failover.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.failover.history.History;
-import io.tidemark.failover.history.Operation;
-import io.tidemark.failover.history.OperationKind;
-import io.tidemark.failover.history.OperationPosition;
-import io.tidemark.failover.history.Outcome;
+import io.tidemark.testkit.history.History;
+import io.tidemark.testkit.history.Operation;
+import io.tidemark.testkit.history.OperationKind;
+import io.tidemark.testkit.history.OperationPosition;
+import io.tidemark.testkit.history.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;

@@ -2,9 +2,9 @@ package io.tidemark.failover.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.load.ClientLoad;
-import io.tidemark.failover.load.LoadShape;
-import io.tidemark.failover.load.Observations;
+import io.tidemark.testkit.load.ClientLoad;
+import io.tidemark.testkit.load.LoadShape;
+import io.tidemark.testkit.load.Observations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.tidemark.failover.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.failover.fault.FaultCatalog;
-import io.tidemark.failover.load.LoadShape;
+import io.tidemark.testkit.load.LoadShape;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;

@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.chaos;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.Signals;
-import io.tidemark.failover.disk.SmallDisks;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.Signals;
+import io.tidemark.testkit.disk.SmallDisks;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.fault.VanishedNode;
 import io.tidemark.scenarios.rocketmq.Broker;

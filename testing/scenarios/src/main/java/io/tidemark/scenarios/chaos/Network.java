@@ -3,8 +3,8 @@ package io.tidemark.scenarios.chaos;
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 import static java.util.Objects.requireNonNull;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.fault.VanishedNode;
 import io.tidemark.scenarios.replicated.Replication;

@@ -2,7 +2,7 @@ package io.tidemark.scenarios.chaos;
 
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.VerdictWatch;

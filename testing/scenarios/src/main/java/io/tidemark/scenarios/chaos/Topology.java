@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.chaos;
 
-import io.tidemark.failover.disk.SmallDisks;
+import io.tidemark.testkit.disk.SmallDisks;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Distribution;

@@ -2,7 +2,7 @@ package io.tidemark.scenarios.chaos;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.traffic.Producer;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.cli;
 
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.cost.CostBenchmark;
 import io.tidemark.scenarios.cost.ExampleBenchmark;
 import io.tidemark.scenarios.cost.FixedRateBenchmark;

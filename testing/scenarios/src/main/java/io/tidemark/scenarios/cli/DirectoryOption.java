@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.cli;
 
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 

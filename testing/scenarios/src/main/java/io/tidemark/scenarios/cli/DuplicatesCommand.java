@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.cli;
 
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.duplicates.DuplicateCount;
 import io.tidemark.scenarios.duplicates.DuplicatesTable;
 import io.tidemark.scenarios.duplicates.Failure;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.cli;
 
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
 import io.tidemark.scenarios.soak.Soak;

@@ -2,7 +2,7 @@ package io.tidemark.scenarios.cost;
 
 import static java.util.Objects.requireNonNull;
 
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Installation;

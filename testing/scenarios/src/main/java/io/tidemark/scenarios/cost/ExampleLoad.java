@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.cost;
 
-import io.tidemark.failover.cluster.JavaProcess;
-import io.tidemark.failover.cluster.Signals;
+import io.tidemark.testkit.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.dledger;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.replicated.DLedgerGroup;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;

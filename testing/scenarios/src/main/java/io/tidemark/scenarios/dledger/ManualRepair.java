@@ -1,9 +1,9 @@
 package io.tidemark.scenarios.dledger;
 
 import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.replicated.DLedgerGroup;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;

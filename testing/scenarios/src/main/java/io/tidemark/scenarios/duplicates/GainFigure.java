@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.report.Repeats;
 import io.tidemark.core.report.SiteReport;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;

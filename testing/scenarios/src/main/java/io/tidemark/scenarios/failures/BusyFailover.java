@@ -5,7 +5,7 @@ import static io.tidemark.scenarios.rocketmq.Distribution.V5_5;
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
-import io.tidemark.failover.cluster.Signals;
+import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;

@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.failures;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.scenarios.lag.OperatorTools;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;

@@ -2,7 +2,7 @@ package io.tidemark.scenarios.fault;
 
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.testkit.Listener;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.fault;
 
 import io.tidemark.client.ServerAddress;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.SilentPort;
 import java.io.Closeable;
 import java.io.IOException;

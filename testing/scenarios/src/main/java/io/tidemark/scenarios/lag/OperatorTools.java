@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
 import java.time.Duration;

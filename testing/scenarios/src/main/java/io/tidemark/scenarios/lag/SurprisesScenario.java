@@ -3,7 +3,7 @@ package io.tidemark.scenarios.lag;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
 import io.tidemark.core.protocol.lag.GroupStatus;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Remoting;

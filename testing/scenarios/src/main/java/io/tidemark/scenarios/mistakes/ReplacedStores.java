@@ -6,7 +6,7 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.safety.Directories;
 import io.tidemark.scenarios.safety.Received;

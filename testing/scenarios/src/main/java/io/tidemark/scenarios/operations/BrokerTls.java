@@ -1,9 +1,9 @@
 package io.tidemark.scenarios.operations;
 
 import io.tidemark.core.tls.IdentityFiles;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.report.Machine;
-import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.Machine;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Scenario;

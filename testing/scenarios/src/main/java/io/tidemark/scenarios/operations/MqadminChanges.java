@@ -8,7 +8,7 @@ import io.tidemark.client.HistoryEvent.Kind;
 import io.tidemark.client.HistoryQuery;
 import io.tidemark.client.OffsetChange;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.failover.cluster.Signals;
+import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.lag.OperatorTools;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Installation;

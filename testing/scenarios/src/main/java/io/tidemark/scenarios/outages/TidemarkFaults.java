@@ -7,8 +7,8 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.ShiftedClock;

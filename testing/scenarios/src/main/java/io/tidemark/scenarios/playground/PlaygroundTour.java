@@ -2,12 +2,12 @@ package io.tidemark.scenarios.playground;
 
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
-import io.tidemark.failover.cluster.Browser;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.JavaProcess;
-import io.tidemark.failover.cluster.Signals;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.Browser;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.Signals;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.MissingToolException;
 import io.tidemark.scenarios.run.Scenario;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.playground;
 
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.progress;
 
-import io.tidemark.failover.cluster.Signals;
+import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.replicated.DLedgerTransfer;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Scenario;

@@ -2,8 +2,8 @@ package io.tidemark.scenarios.progress;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.disk.SmallDisks;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.disk.SmallDisks;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;

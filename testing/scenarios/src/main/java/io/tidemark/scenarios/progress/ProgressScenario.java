@@ -3,7 +3,7 @@ package io.tidemark.scenarios.progress;
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 
 import io.tidemark.client.GroupSummary;
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;

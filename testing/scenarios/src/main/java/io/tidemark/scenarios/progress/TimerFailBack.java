@@ -2,7 +2,7 @@ package io.tidemark.scenarios.progress;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;

@@ -6,7 +6,7 @@ import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.HistoryQuery;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.BrokerKind;

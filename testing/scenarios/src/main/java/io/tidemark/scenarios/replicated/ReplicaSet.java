@@ -2,7 +2,7 @@ package io.tidemark.scenarios.replicated;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Tidemark;

@@ -3,7 +3,7 @@ package io.tidemark.scenarios.replicated;
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;

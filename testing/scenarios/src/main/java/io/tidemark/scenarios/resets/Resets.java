@@ -6,8 +6,8 @@ import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
 import io.tidemark.scenarios.run.IdleGroup;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.rocketmq;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqServer;
 import java.io.IOException;
 import java.net.InetAddress;

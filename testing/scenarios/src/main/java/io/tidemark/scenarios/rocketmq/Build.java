@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.rocketmq;
 
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.Release;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

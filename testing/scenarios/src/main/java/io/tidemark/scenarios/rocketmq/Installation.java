@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.rocketmq;
 
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqLauncher;
 import io.tidemark.testkit.RocketMqServer;
 import java.io.File;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.rocketmq;
 
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

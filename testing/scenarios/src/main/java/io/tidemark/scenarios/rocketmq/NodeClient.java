@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.rocketmq;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.RocketMqJars;
 import java.io.File;
 import java.io.IOException;

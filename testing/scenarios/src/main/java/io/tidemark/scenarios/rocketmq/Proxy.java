@@ -3,8 +3,8 @@ package io.tidemark.scenarios.rocketmq;
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.rocketmq;
 
-import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.wire.RawClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.run;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.Platform;
 import java.io.IOException;

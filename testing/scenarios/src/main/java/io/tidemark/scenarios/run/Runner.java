@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.run;
 
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.MissingToolException;
 import java.io.IOException;
 import java.io.PrintWriter;

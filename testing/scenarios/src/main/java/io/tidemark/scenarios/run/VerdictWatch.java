@@ -6,7 +6,7 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.safety;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.Signals;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.rocketmq.Broker;
 import java.io.IOException;
 import java.nio.file.Files;

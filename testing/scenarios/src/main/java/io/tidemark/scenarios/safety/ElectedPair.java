@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.safety;
 
-import io.tidemark.failover.cluster.Signals;
+import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;

@@ -4,7 +4,7 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;

@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.site;
 
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.rocketmq.MissingToolException;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;

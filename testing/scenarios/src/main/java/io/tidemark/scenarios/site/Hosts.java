@@ -2,9 +2,9 @@ package io.tidemark.scenarios.site;
 
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.cluster.InstalledProgram;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.InstalledProgram;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.MissingToolException;
 import io.tidemark.scenarios.run.Stage;

@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.site;
 
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.site;
 
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.run.ShownOutput;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.tidemark.scenarios.site;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 import static io.tidemark.scenarios.site.Hosts.requireText;
 
-import io.tidemark.failover.cluster.Browser;
+import io.tidemark.testkit.cluster.Browser;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;

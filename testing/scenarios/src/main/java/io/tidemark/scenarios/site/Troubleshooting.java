@@ -4,7 +4,7 @@ import static io.tidemark.scenarios.run.Report.requireEqual;
 import static io.tidemark.scenarios.run.Tidemark.awaitValue;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.scenarios.fault.PowerSupply;
 import io.tidemark.scenarios.playground.ShellSetup;
 import io.tidemark.scenarios.rocketmq.Broker;

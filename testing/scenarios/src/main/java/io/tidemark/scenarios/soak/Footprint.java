@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.soak;
 
-import io.tidemark.failover.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
 import io.tidemark.client.HistoryQuery;
-import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;

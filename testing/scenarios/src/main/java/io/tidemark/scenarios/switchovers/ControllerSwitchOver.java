@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.switchovers;
 
 import io.tidemark.client.TidemarkException;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.Signals;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;

@@ -1,6 +1,6 @@
 package io.tidemark.scenarios.traffic;
 
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.NodeClient;
 import java.io.File;

@@ -2,7 +2,7 @@ package io.tidemark.scenarios.traffic;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.failover.cluster.Signals;
+import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.rocketmq.Broker;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.tidemark.scenarios.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.failover.cluster.EndedProgram;
-import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;

@@ -2,7 +2,7 @@ package io.tidemark.scenarios.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.progress.ProgressScenario;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.ReplicaSet;

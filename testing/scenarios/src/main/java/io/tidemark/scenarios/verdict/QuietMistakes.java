@@ -2,8 +2,8 @@ package io.tidemark.scenarios.verdict;
 
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;

@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.verdict;
 
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.failover.cluster.FreePorts;
-import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;

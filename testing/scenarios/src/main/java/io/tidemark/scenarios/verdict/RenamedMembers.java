@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;

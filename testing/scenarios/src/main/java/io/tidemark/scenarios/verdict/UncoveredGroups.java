@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.verdict;
 
 import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;

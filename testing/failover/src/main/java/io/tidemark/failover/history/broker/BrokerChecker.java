@@ -1,6 +1,6 @@
 package io.tidemark.failover.history.broker;
 
-import io.tidemark.failover.history.Verdict;
+import io.tidemark.testkit.history.Verdict;
 
 /** Checks the finished history of one broker. */
 public interface BrokerChecker {

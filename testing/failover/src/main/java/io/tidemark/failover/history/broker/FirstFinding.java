@@ -1,7 +1,7 @@
 package io.tidemark.failover.history.broker;
 
-import io.tidemark.failover.history.Rule;
-import io.tidemark.failover.history.Verdict;
+import io.tidemark.testkit.history.Rule;
+import io.tidemark.testkit.history.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

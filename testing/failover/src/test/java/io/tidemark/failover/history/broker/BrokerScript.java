@@ -2,8 +2,8 @@ package io.tidemark.failover.history.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.history.Rule;
-import io.tidemark.failover.history.Verdict;
+import io.tidemark.testkit.history.Rule;
+import io.tidemark.testkit.history.Verdict;
 import io.tidemark.failover.history.broker.Action.Claim;
 import io.tidemark.failover.history.broker.Action.Describe;
 import io.tidemark.failover.history.broker.Action.Listing;

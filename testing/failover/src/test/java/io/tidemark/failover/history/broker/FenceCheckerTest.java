@@ -3,7 +3,7 @@ package io.tidemark.failover.history.broker;
 import static io.tidemark.failover.history.broker.BrokerScript.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.history.Rule;
+import io.tidemark.testkit.history.Rule;
 import io.tidemark.failover.history.broker.Action.Claim;
 import io.tidemark.failover.history.broker.Action.Describe;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static io.tidemark.failover.history.broker.BrokerScript.ROW;
 import static io.tidemark.failover.history.broker.BrokerScript.listing;
 import static io.tidemark.failover.history.broker.BrokerScript.row;
 
-import io.tidemark.failover.history.Rule;
+import io.tidemark.testkit.history.Rule;
 import io.tidemark.failover.history.broker.Action.Listing;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.tidemark.failover.history.broker;
 import static io.tidemark.failover.history.broker.BrokerScript.listing;
 import static io.tidemark.failover.history.broker.BrokerScript.write;
 
-import io.tidemark.failover.history.Rule;
+import io.tidemark.testkit.history.Rule;
 import org.junit.jupiter.api.Test;
 
 class RivalWritesCheckerTest {

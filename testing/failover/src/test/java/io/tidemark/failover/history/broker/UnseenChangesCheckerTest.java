@@ -6,7 +6,7 @@ import static io.tidemark.failover.history.broker.BrokerScript.row;
 import static io.tidemark.failover.history.broker.BrokerScript.watch;
 import static io.tidemark.failover.history.broker.BrokerScript.write;
 
-import io.tidemark.failover.history.Rule;
+import io.tidemark.testkit.history.Rule;
 import io.tidemark.failover.history.broker.Action.Clone;
 import io.tidemark.failover.history.broker.Action.Delete;
 import io.tidemark.failover.history.broker.Action.Reset;

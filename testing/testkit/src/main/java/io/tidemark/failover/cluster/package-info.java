@@ -1,8 +1,0 @@
-/**
- * Controls a local cluster of real server processes: starts, signals, partitions and queries its nodes as an operator
- * would. Uses the {@code core} and {@code client} modules, and no other package of this module.
- */
-@NullMarked
-package io.tidemark.failover.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Storage faults: full disks, power loss, corrupt files and failing system calls. Uses the {@code cluster} package. */
-@NullMarked
-package io.tidemark.failover.disk;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.tidemark.failover.history;
-
-/** Checks a whole history after its recording has ended. */
-public interface HistoryChecker {
-
-    /** Returns the verdict on the history. */
-    Verdict check(History history);
-}

@@ -1,8 +1,0 @@
-/**
- * Protocol-level faults: relays that interfere with requests in transit, and clients that send malformed or hostile
- * requests. Uses the {@code cluster} package.
- */
-@NullMarked
-package io.tidemark.failover.wire;
-
-import org.jspecify.annotations.NullMarked;

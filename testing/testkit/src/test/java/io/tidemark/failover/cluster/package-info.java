@@ -1,4 +1,0 @@
-@NullMarked
-package io.tidemark.failover.cluster;
-
-import org.jspecify.annotations.NullMarked;

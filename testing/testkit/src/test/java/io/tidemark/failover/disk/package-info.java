@@ -1,4 +1,0 @@
-@NullMarked
-package io.tidemark.failover.disk;
-
-import org.jspecify.annotations.NullMarked;

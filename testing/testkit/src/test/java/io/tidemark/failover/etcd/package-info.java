@@ -1,4 +1,0 @@
-@NullMarked
-package io.tidemark.failover.etcd;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.tidemark.failover.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.tidemark.failover.run;
-
-import org.jspecify.annotations.NullMarked;

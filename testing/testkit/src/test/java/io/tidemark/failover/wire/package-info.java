@@ -1,4 +1,0 @@
-@NullMarked
-package io.tidemark.failover.wire;
-
-import org.jspecify.annotations.NullMarked;

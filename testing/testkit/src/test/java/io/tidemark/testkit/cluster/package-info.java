@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.testkit.cluster;
+
+import org.jspecify.annotations.NullMarked;

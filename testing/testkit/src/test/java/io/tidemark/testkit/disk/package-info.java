@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.testkit.disk;
+
+import org.jspecify.annotations.NullMarked;
