@@ -31,6 +31,7 @@
 
     <modules>
         <module>core</module>
+        <module>table</module>
         <module>client</module>
         <module>cli</module>
         <module>testing/testkit</module>
@@ -164,6 +165,11 @@
             <dependency>
                 <groupId>io.tidemark</groupId>
                 <artifactId>tidemark-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.tidemark</groupId>
+                <artifactId>tidemark-table</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

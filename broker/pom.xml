@@ -22,6 +22,11 @@
     <!-- The jar is copied into a broker's lib/ on its own, so no dependency may have compile or runtime scope. -->
     <dependencies>
         <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-table</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
             <scope>provided</scope>

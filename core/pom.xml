@@ -11,7 +11,7 @@
 
     <artifactId>tidemark-core</artifactId>
     <name>Tidemark core</name>
-    <description>The offset table, log commands, consumerOffset.json and the remoting protocol.</description>
+    <description>What a client shares with the nodes: positions, the remoting protocol and TLS files.</description>
 
     <dependencies>
         <dependency>
@@ -19,19 +19,7 @@
             <artifactId>jackson-databind</artifactId>
         </dependency>
 
-        <!-- Tests check that RocketMQ's classes can read what core writes. Only the dependencies of its offset
-             table are included, not the broker's jraft 1.3.14, stores or exporters. -->
-        <dependency>
-            <groupId>org.apache.rocketmq</groupId>
-            <artifactId>rocketmq-broker</artifactId>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
+        <!-- Tests check that RocketMQ's classes can read the frames. -->
         <dependency>
             <groupId>org.apache.rocketmq</groupId>
             <artifactId>rocketmq-remoting</artifactId>

@@ -19,6 +19,10 @@
             <artifactId>tidemark-core</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-table</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.alipay.sofa</groupId>
             <artifactId>jraft-core</artifactId>
         </dependency>

@@ -27,6 +27,10 @@
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-raft</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-table</artifactId>
+        </dependency>
         <!-- As in raft, netty-all's modules are excluded. The server needs one additional module. -->
         <dependency>
             <groupId>io.netty</groupId>

@@ -43,6 +43,11 @@
         </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-table</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.tidemark</groupId>
             <artifactId>tidemark-server</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>

@@ -23,6 +23,10 @@
         </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-table</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.tidemark</groupId>
             <artifactId>tidemark-client</artifactId>
         </dependency>
         <dependency>

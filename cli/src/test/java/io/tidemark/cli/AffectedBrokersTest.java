@@ -4,7 +4,7 @@ import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.core.offset.Claim;
+import io.tidemark.table.Claim;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.BrokerListBody.Broker;

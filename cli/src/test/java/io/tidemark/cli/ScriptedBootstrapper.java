@@ -1,9 +1,9 @@
 package io.tidemark.cli;
 
-import io.tidemark.core.founding.ClusterFounder;
-import io.tidemark.core.founding.Founding;
-import io.tidemark.core.founding.FoundingPlan;
-import io.tidemark.core.founding.FoundingPlan.Standing;
+import io.tidemark.table.stopped.ClusterFounder;
+import io.tidemark.table.stopped.Founding;
+import io.tidemark.table.stopped.FoundingPlan;
+import io.tidemark.table.stopped.FoundingPlan.Standing;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

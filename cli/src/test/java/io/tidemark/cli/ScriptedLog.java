@@ -1,9 +1,9 @@
 package io.tidemark.cli;
 
-import io.tidemark.core.log.LoggedEntry;
-import io.tidemark.core.log.StoppedLog;
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.stopped.LoggedEntry;
+import io.tidemark.table.stopped.StoppedLog;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
 import java.io.IOException;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.tidemark.client.ScriptedNode;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.offset.RowSelection;
+import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.ChangedResponseHeader;

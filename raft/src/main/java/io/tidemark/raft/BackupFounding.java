@@ -1,12 +1,12 @@
 package io.tidemark.raft;
 
-import io.tidemark.core.founding.Founding;
-import io.tidemark.core.founding.FoundingPlan.Standing;
+import io.tidemark.table.stopped.Founding;
+import io.tidemark.table.stopped.FoundingPlan.Standing;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.TableSummary;
-import io.tidemark.core.snapshot.LoadedSnapshot;
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
-import io.tidemark.core.snapshot.SnapshotFormatException;
+import io.tidemark.table.TableSummary;
+import io.tidemark.table.snapshot.LoadedSnapshot;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.SnapshotFormatException;
 import io.tidemark.raft.recovery.SingleNodeBootstrap;
 import io.tidemark.raft.recovery.StoppedNode;
 import io.tidemark.raft.start.DamagedStorageException;
@@ -27,7 +27,7 @@ public final class BackupFounding {
 
     private BackupFounding() {}
 
-    /** Prepares the bootstrap; see {@link io.tidemark.core.founding.ClusterFounder#withBackup}. */
+    /** Prepares the bootstrap; see {@link io.tidemark.table.stopped.ClusterFounder#withBackup}. */
     public static Founding prepare(StoreSettings settings, Path file, boolean execute) throws IOException {
         LoadedSnapshot backup = load(file);
         return SingleNodeBootstrap.prepare(settings, execute, node -> prepare(node, backup));

@@ -1,7 +1,7 @@
 package io.tidemark.raft;
 
-import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.Claim;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.Claim;
 import java.util.Optional;
 
 /**

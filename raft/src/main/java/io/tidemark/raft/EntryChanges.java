@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * The old and new offsets of one entry: of all its positions if the entry has an author, otherwise of those that moved
- * back or were removed. {@link io.tidemark.core.offset.OffsetView#NONE} means no position. Immutable once the entry is
+ * back or were removed. {@link io.tidemark.table.OffsetView#NONE} means no position. Immutable once the entry is
  * applied.
  */
 public final class EntryChanges {

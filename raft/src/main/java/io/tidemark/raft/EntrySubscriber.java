@@ -1,7 +1,7 @@
 package io.tidemark.raft;
 
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.start.Troubles;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;

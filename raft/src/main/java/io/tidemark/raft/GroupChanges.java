@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record GroupChanges(boolean relist, List<Change> changes) {
 
-    /** One position's change. An offset of {@link io.tidemark.core.offset.OffsetView#NONE} means no position. */
+    /** One position's change. An offset of {@link io.tidemark.table.OffsetView#NONE} means no position. */
     public record Change(PositionKey key, long before, long after, long revision, long timeMillis) {}
 
     /** Returns whether there is nothing to report. */

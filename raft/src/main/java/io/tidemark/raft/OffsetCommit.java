@@ -1,7 +1,7 @@
 package io.tidemark.raft;
 
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.util.HashSet;

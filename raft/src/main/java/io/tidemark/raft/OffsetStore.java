@@ -1,9 +1,9 @@
 package io.tidemark.raft;
 
-import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.Claim;
+import io.tidemark.table.OffsetView;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;

@@ -7,7 +7,7 @@ public interface QueryListener {
      * Delivers the offsets, all read at the same revision.
      *
      * @param revision the log index at which the table was read
-     * @param offsets one for each key of the query; {@link io.tidemark.core.offset.OffsetView#NONE} if the key has no
+     * @param offsets one for each key of the query; {@link io.tidemark.table.OffsetView#NONE} if the key has no
      *     offset
      */
     void completed(long revision, long[] offsets);

@@ -1,15 +1,15 @@
 package io.tidemark.raft;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.command.BrokerCommand;
-import io.tidemark.core.command.CommandCodec;
-import io.tidemark.core.command.CommitOffsets;
-import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.command.BrokerCommand;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommitOffsets;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.Claim;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;

@@ -1,6 +1,6 @@
 package io.tidemark.raft;
 
-import io.tidemark.core.command.Rejection;
+import io.tidemark.table.command.Rejection;
 
 /**
  * The reason why a request failed.

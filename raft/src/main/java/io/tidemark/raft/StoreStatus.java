@@ -1,6 +1,6 @@
 package io.tidemark.raft;
 
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 import java.util.List;
 
 /**

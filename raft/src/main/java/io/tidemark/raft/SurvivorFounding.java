@@ -1,8 +1,8 @@
 package io.tidemark.raft;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.founding.Founding;
-import io.tidemark.core.founding.FoundingPlan.Standing;
+import io.tidemark.table.stopped.Founding;
+import io.tidemark.table.stopped.FoundingPlan.Standing;
 import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.RollCall.Present;
 import io.tidemark.raft.recovery.SingleNodeBootstrap;
@@ -21,7 +21,7 @@ public final class SurvivorFounding {
 
     private SurvivorFounding() {}
 
-    /** Prepares the bootstrap; see {@link io.tidemark.core.founding.ClusterFounder#withRemains}. */
+    /** Prepares the bootstrap; see {@link io.tidemark.table.stopped.ClusterFounder#withRemains}. */
     public static Founding prepare(StoreSettings settings, boolean execute) throws IOException {
         return SingleNodeBootstrap.prepare(settings, execute, SurvivorFounding::prepare);
     }

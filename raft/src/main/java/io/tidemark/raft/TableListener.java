@@ -1,6 +1,6 @@
 package io.tidemark.raft;
 
-import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.table.FrozenOffsets;
 
 /** Receives the result of a read of the whole table. */
 public interface TableListener {

@@ -2,7 +2,7 @@ package io.tidemark.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.util.Arrays;

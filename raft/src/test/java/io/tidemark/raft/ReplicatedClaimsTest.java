@@ -2,11 +2,11 @@ package io.tidemark.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.BrokerWrite;
-import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.BrokerWrite;
+import io.tidemark.table.Claim;
+import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.time.Duration;

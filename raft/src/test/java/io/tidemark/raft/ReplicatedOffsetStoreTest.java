@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.StoreSettings.MemberAddress;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.StoreStatus.Role;
 import io.tidemark.raft.identity.NodeStorage;

@@ -1,6 +1,6 @@
 package io.tidemark.server;
 
-import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.OffsetStore;

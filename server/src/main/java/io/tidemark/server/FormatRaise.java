@@ -1,8 +1,8 @@
 package io.tidemark.server;
 
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.OffsetView;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.OffsetStore;

@@ -1,7 +1,7 @@
 package io.tidemark.server;
 
-import io.tidemark.core.founding.ClusterFounder;
-import io.tidemark.core.founding.Founding;
+import io.tidemark.table.stopped.ClusterFounder;
+import io.tidemark.table.stopped.Founding;
 import io.tidemark.raft.BackupFounding;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.SurvivorFounding;

@@ -1,10 +1,10 @@
 package io.tidemark.server;
 
-import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.OffsetView;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.Claim;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.AdminListener;
 import io.tidemark.raft.AdminRequest;
 import io.tidemark.raft.BootstrapGate;

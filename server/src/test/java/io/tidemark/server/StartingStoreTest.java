@@ -2,7 +2,7 @@ package io.tidemark.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.CommitListener;

@@ -1,15 +1,15 @@
 package io.tidemark.bench.micro;
 
-import io.tidemark.core.command.ClaimBroker;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.CommandCodec;
-import io.tidemark.core.command.CommandFormatException;
-import io.tidemark.core.command.WriteBrokerOffsets;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.BrokerWrite;
-import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.Claimant;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.command.ClaimBroker;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommandFormatException;
+import io.tidemark.table.command.WriteBrokerOffsets;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.BrokerWrite;
+import io.tidemark.table.Claim;
+import io.tidemark.table.Claimant;
+import io.tidemark.table.OffsetTable;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

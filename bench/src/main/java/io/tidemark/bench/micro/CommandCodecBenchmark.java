@@ -1,9 +1,9 @@
 package io.tidemark.bench.micro;
 
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.CommandCodec;
-import io.tidemark.core.command.CommandFormatException;
-import io.tidemark.core.command.CommitOffsets;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommandFormatException;
+import io.tidemark.table.command.CommitOffsets;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

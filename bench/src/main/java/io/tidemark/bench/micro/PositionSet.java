@@ -1,6 +1,6 @@
 package io.tidemark.bench.micro;
 
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package io.tidemark.bench.micro;
 
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.snapshot.LoadedSnapshot;
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
-import io.tidemark.core.snapshot.OffsetSnapshotWriter;
-import io.tidemark.core.snapshot.SnapshotFile;
-import io.tidemark.core.snapshot.SnapshotOrigin;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.snapshot.LoadedSnapshot;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.OffsetSnapshotWriter;
+import io.tidemark.table.snapshot.SnapshotFile;
+import io.tidemark.table.snapshot.SnapshotOrigin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.tidemark.broker.sync;
 
 import static io.tidemark.broker.wire.TableConnection.BROKER;
-import static io.tidemark.core.offset.Claim.UNSEEN_CHANGES_MAX;
+import static io.tidemark.table.Claim.UNSEEN_CHANGES_MAX;
 
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.FeedPage;
@@ -12,15 +12,15 @@ import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.TableConnection;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.Write;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.BrokerWrite;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.BrokerWrite;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.OffsetEditor;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetEditor;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.offset.RowSelection;
+import io.tidemark.table.RowSelection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

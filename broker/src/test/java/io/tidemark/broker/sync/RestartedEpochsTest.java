@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Status.State;
 import io.tidemark.broker.wire.Claim;
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.Claimant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

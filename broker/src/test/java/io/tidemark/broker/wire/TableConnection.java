@@ -1,15 +1,15 @@
 package io.tidemark.broker.wire;
 
-import io.tidemark.core.command.AdvanceBrokerOffsets;
-import io.tidemark.core.command.BrokerCommand;
-import io.tidemark.core.command.ClaimBroker;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.WriteBrokerOffsets;
-import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.BrokerWrite;
-import io.tidemark.core.offset.Claimant;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.command.AdvanceBrokerOffsets;
+import io.tidemark.table.command.BrokerCommand;
+import io.tidemark.table.command.ClaimBroker;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.WriteBrokerOffsets;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.BrokerWrite;
+import io.tidemark.table.Claimant;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.RowKey;
 import java.io.IOException;
 import java.util.ArrayList;

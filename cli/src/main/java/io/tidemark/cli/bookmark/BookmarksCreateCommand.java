@@ -11,7 +11,7 @@ import io.tidemark.cli.plan.ReasonOption;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.core.offset.Bookmark;
+import io.tidemark.table.Bookmark;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.io.IOException;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.tidemark.cli.file;
 
 import io.tidemark.core.file.Excerpt;
 import io.tidemark.core.offset.Position;
-import io.tidemark.core.offset.TableHash;
+import io.tidemark.table.TableHash;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.file;
 
-import io.tidemark.core.snapshot.ImportedText;
+import io.tidemark.table.snapshot.ImportedText;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.file;
 
-import io.tidemark.core.snapshot.CorruptFile;
-import io.tidemark.core.snapshot.ImportedText;
+import io.tidemark.table.snapshot.CorruptFile;
+import io.tidemark.table.snapshot.ImportedText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.tidemark.cli.file;
 
 import io.tidemark.core.offset.Position;
-import io.tidemark.core.snapshot.RefusedEntries;
+import io.tidemark.table.snapshot.RefusedEntries;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

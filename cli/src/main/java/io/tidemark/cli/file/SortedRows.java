@@ -1,7 +1,7 @@
 package io.tidemark.cli.file;
 
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

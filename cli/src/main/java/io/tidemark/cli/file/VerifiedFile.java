@@ -2,12 +2,12 @@ package io.tidemark.cli.file;
 
 import io.tidemark.cli.exit.FileFailure;
 import io.tidemark.cli.output.RowPrinter;
-import io.tidemark.core.offset.TableSummary;
-import io.tidemark.core.snapshot.LoadedSnapshot;
-import io.tidemark.core.snapshot.OffsetFile;
-import io.tidemark.core.snapshot.OffsetFileLoader;
-import io.tidemark.core.snapshot.RocketMqOffsets;
-import io.tidemark.core.snapshot.SnapshotFormatException;
+import io.tidemark.table.TableSummary;
+import io.tidemark.table.snapshot.LoadedSnapshot;
+import io.tidemark.table.snapshot.OffsetFile;
+import io.tidemark.table.snapshot.OffsetFileLoader;
+import io.tidemark.table.snapshot.RocketMqOffsets;
+import io.tidemark.table.snapshot.SnapshotFormatException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

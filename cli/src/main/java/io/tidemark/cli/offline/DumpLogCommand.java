@@ -4,7 +4,7 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.core.log.StoppedLog;
+import io.tidemark.table.stopped.StoppedLog;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -3,7 +3,7 @@ package io.tidemark.cli.offline;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
-import io.tidemark.core.founding.FoundingPlan;
+import io.tidemark.table.stopped.FoundingPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

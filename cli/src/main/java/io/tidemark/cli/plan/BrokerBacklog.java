@@ -3,7 +3,7 @@ package io.tidemark.cli.plan;
 import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.core.offset.Claim;
+import io.tidemark.table.Claim;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

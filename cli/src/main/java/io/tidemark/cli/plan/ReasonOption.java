@@ -1,6 +1,6 @@
 package io.tidemark.cli.plan;
 
-import io.tidemark.core.offset.Author;
+import io.tidemark.table.Author;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;

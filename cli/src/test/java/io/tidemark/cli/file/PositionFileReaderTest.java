@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.cli.connect.DefaultBroker;
 import io.tidemark.cli.exit.CommandFailedException;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.snapshot.OffsetSnapshotWriter;
-import io.tidemark.core.snapshot.SnapshotOrigin;
+import io.tidemark.table.snapshot.OffsetSnapshotWriter;
+import io.tidemark.table.snapshot.SnapshotOrigin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -22,7 +22,7 @@ public final class FormatLevel {
     /** The level that allows authors, undo, bookmarks, group claims and conditional commits, and stores moved times. */
     public static final int HISTORY = 4;
 
-    /** The level that allows {@link Claim#lineage}, {@link Claim#notice} and {@link Claim#observing}. */
+    /** The level that allows {@code Claim.lineage}, {@code Claim.notice} and {@code Claim.observing}. */
     public static final int LINEAGE = 5;
 
     /** The highest level that this build reads and writes. */

@@ -1,15 +1,15 @@
 package io.tidemark.raft.apply;
 
-import io.tidemark.core.command.Authored;
-import io.tidemark.core.command.ClaimBroker;
-import io.tidemark.core.command.ClaimGroup;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.WriteBrokerOffsets;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.ChangeObserver;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.command.Authored;
+import io.tidemark.table.command.ClaimBroker;
+import io.tidemark.table.command.ClaimGroup;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.WriteBrokerOffsets;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.ChangeObserver;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.AppliedEntries;
 import io.tidemark.raft.EntryChanges;
 import io.tidemark.raft.read.BrokerFeeds;

@@ -1,7 +1,7 @@
 package io.tidemark.raft.apply;
 
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.EntryChanges;
 import java.util.HashSet;

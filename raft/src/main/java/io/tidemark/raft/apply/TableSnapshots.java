@@ -3,7 +3,7 @@ package io.tidemark.raft.apply;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 
 /** Saves and loads the table as Raft snapshots. Called by the state machine's thread. */
 public interface TableSnapshots {

@@ -1,9 +1,9 @@
 package io.tidemark.raft.forward;
 
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.CommandCodec;
-import io.tidemark.core.command.CommandFormatException;
-import io.tidemark.core.command.CommitOffsets;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommandFormatException;
+import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.rpc.ForwardReply;

@@ -1,6 +1,6 @@
 package io.tidemark.raft.history;
 
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.ChangeKind;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

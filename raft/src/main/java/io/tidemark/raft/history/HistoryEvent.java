@@ -1,6 +1,6 @@
 package io.tidemark.raft.history;
 
-import io.tidemark.core.offset.Author;
+import io.tidemark.table.Author;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.report.BrokerEvent;
 import java.util.List;
@@ -47,6 +47,6 @@ public record HistoryEvent(
         return BrokerEvent.subjectOf(broker);
     }
 
-    /** A position's offset before and after an entry; {@link io.tidemark.core.offset.OffsetView#NONE} for none. */
+    /** A position's offset before and after an entry; {@link io.tidemark.table.OffsetView#NONE} for none. */
     public record Change(PositionKey key, long before, long after) {}
 }

@@ -1,8 +1,8 @@
 package io.tidemark.raft.identity;
 
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.TableSummary;
-import io.tidemark.core.snapshot.SnapshotOrigin;
+import io.tidemark.table.TableSummary;
+import io.tidemark.table.snapshot.SnapshotOrigin;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.StoreStartException;

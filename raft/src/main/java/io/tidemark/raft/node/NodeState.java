@@ -2,7 +2,7 @@ package io.tidemark.raft.node;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.cluster.Leadership;

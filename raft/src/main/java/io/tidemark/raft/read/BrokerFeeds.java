@@ -1,9 +1,9 @@
 package io.tidemark.raft.read;
 
-import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.Claim;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.raft.BrokerUpdate;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.tidemark.raft.read;
 
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.OffsetQuery;
 import io.tidemark.raft.QueryListener;

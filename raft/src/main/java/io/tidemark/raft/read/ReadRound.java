@@ -2,7 +2,7 @@ package io.tidemark.raft.read;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

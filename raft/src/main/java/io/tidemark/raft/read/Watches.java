@@ -1,9 +1,9 @@
 package io.tidemark.raft.read;
 
-import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.OffsetView;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.BrokerUpdate;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.GroupChanges;

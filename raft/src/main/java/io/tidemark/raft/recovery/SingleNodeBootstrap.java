@@ -1,10 +1,10 @@
 package io.tidemark.raft.recovery;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.founding.Founding;
-import io.tidemark.core.founding.FoundingPlan;
-import io.tidemark.core.founding.FoundingPlan.Standing;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.stopped.Founding;
+import io.tidemark.table.stopped.FoundingPlan;
+import io.tidemark.table.stopped.FoundingPlan.Standing;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.StoreStartException;

@@ -1,11 +1,11 @@
 package io.tidemark.raft.snapshot;
 
 import com.alipay.sofa.jraft.Node;
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.TableSummary;
-import io.tidemark.core.snapshot.OffsetSnapshotWriter;
-import io.tidemark.core.snapshot.SnapshotOrigin;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.TableSummary;
+import io.tidemark.table.snapshot.OffsetSnapshotWriter;
+import io.tidemark.table.snapshot.SnapshotOrigin;
 import io.tidemark.raft.storage.ConfigurationHistory;
 import io.tidemark.raft.storage.CurrentTable;
 import io.tidemark.raft.storage.TidemarkServiceFactory;

@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.snapshot.SnapshotOrigin;
+import io.tidemark.table.snapshot.SnapshotOrigin;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.storage.StorageInspection.SavedTable;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.tidemark.raft.storage;
 
-import io.tidemark.core.offset.TableSummary;
-import io.tidemark.core.snapshot.SnapshotFile;
+import io.tidemark.table.TableSummary;
+import io.tidemark.table.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,6 +1,6 @@
 package io.tidemark.raft.storage;
 
-import io.tidemark.core.snapshot.SnapshotFile;
+import io.tidemark.table.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

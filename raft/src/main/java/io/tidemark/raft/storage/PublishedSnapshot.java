@@ -2,8 +2,8 @@ package io.tidemark.raft.storage;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
-import io.tidemark.core.offset.TableSummary;
-import io.tidemark.core.snapshot.SnapshotFile;
+import io.tidemark.table.TableSummary;
+import io.tidemark.table.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

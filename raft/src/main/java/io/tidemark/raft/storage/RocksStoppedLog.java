@@ -1,7 +1,7 @@
 package io.tidemark.raft.storage;
 
-import io.tidemark.core.log.LoggedEntry;
-import io.tidemark.core.log.StoppedLog;
+import io.tidemark.table.stopped.LoggedEntry;
+import io.tidemark.table.stopped.StoppedLog;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.DirectoryInUseException;

@@ -1,7 +1,7 @@
 package io.tidemark.raft.storage;
 
-import io.tidemark.core.snapshot.LoadedSnapshot;
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.LoadedSnapshot;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.tidemark.raft.storage;
 import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

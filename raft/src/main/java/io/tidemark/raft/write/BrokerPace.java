@@ -1,6 +1,6 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import java.time.Duration;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;

@@ -1,11 +1,11 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.CommandCodec;
-import io.tidemark.core.command.CommandFormatException;
-import io.tidemark.core.command.CommitOffsets;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommandFormatException;
+import io.tidemark.table.command.CommitOffsets;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;

@@ -1,13 +1,13 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.core.command.BrokerCommand;
-import io.tidemark.core.command.ClaimGroup;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.CommandCodec;
-import io.tidemark.core.command.CommitOffsets;
-import io.tidemark.core.command.ConditionalCommit;
-import io.tidemark.core.command.ReleaseGroupClaim;
-import io.tidemark.core.command.ReleaseOffsets;
+import io.tidemark.table.command.BrokerCommand;
+import io.tidemark.table.command.ClaimGroup;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommitOffsets;
+import io.tidemark.table.command.ConditionalCommit;
+import io.tidemark.table.command.ReleaseGroupClaim;
+import io.tidemark.table.command.ReleaseOffsets;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.TableChange;

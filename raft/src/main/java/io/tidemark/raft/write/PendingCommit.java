@@ -1,7 +1,7 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.core.command.CommitOffsets;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.command.CommitOffsets;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.StoreFailure;

@@ -3,7 +3,7 @@ package io.tidemark.raft.write;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
-import io.tidemark.core.command.Command;
+import io.tidemark.table.command.Command;
 import io.tidemark.raft.StoreFailure;
 import java.util.concurrent.ExecutorService;
 

@@ -1,7 +1,7 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.core.command.BrokerCommand;
-import io.tidemark.core.command.ConditionalCommit;
+import io.tidemark.table.command.BrokerCommand;
+import io.tidemark.table.command.ConditionalCommit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

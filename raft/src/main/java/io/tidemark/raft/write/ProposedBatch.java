@@ -1,6 +1,6 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.core.command.Command;
+import io.tidemark.table.command.Command;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.StoreFailure;

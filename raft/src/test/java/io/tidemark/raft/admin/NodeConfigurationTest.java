@@ -12,7 +12,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.codahale.metrics.Gauge;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.StoreFault;
 import io.tidemark.raft.apply.EntryEffects;
 import io.tidemark.raft.apply.NoSnapshots;

@@ -7,7 +7,7 @@ import static io.tidemark.raft.admin.SickLeaderWatch.RETRY_CHECKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.write.TableCapacity;
 import io.tidemark.raft.write.TableCapacity.Limit;
 import java.util.ArrayList;

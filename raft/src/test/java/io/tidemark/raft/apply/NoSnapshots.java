@@ -3,7 +3,7 @@ package io.tidemark.raft.apply;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 
 /** For tests in which no snapshot is taken or loaded. */
 public final class NoSnapshots implements TableSnapshots {

@@ -2,7 +2,7 @@ package io.tidemark.raft.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.FailureKind;

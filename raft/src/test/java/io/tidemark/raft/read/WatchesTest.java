@@ -3,10 +3,10 @@ package io.tidemark.raft.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.RecordingRead;

@@ -3,7 +3,7 @@ package io.tidemark.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.tidemark.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.snapshot.OffsetSnapshotWriter;
-import io.tidemark.core.snapshot.SnapshotFile;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.snapshot.OffsetSnapshotWriter;
+import io.tidemark.table.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

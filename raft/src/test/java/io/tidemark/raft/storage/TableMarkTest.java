@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import com.google.protobuf.ByteString;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.TableSummary;
 import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -4,7 +4,7 @@ import static io.tidemark.raft.write.RecordingCommit.position;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.core.command.CommitOffsets;
+import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.raft.forward.ForwardedOrigin;
 import io.tidemark.raft.forward.ForwardedStream;
 import io.tidemark.raft.rpc.ForwardReply;

@@ -4,8 +4,8 @@ import static io.tidemark.raft.write.RecordingCommit.position;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.core.command.CommitOffsets;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.command.CommitOffsets;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.StoreObserver;

@@ -2,8 +2,8 @@ package io.tidemark.raft.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.Claimant;
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.Claimant;
+import io.tidemark.table.OffsetTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

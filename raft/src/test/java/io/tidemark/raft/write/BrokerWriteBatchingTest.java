@@ -3,9 +3,9 @@ package io.tidemark.raft.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.BrokerWrite;
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.BrokerWrite;
+import io.tidemark.table.Claimant;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;

@@ -2,10 +2,10 @@ package io.tidemark.raft.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.command.ConditionalPosition;
+import io.tidemark.table.command.ConditionalPosition;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.StoreFailure;

@@ -2,7 +2,7 @@ package io.tidemark.raft.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.command.ConditionalPosition;
+import io.tidemark.table.command.ConditionalPosition;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.FailureKind;

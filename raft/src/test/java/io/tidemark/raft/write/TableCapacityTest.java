@@ -2,7 +2,7 @@ package io.tidemark.raft.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import org.junit.jupiter.api.Test;
 
 class TableCapacityTest {

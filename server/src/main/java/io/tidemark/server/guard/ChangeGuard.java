@@ -1,11 +1,11 @@
 package io.tidemark.server.guard;
 
-import io.tidemark.core.offset.ChangeKind;
-import io.tidemark.core.offset.OffsetRow;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.OffsetRow;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.offset.RowSelection;
+import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RemotingCommand;

@@ -3,7 +3,7 @@ package io.tidemark.server.guard;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.lag.BrokerCatalog;

@@ -1,6 +1,6 @@
 package io.tidemark.server.guard;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import java.util.HashMap;

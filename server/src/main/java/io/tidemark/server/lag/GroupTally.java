@@ -3,7 +3,7 @@ package io.tidemark.server.lag;
 import static io.tidemark.server.lag.PositionLag.UNKNOWN;
 import static io.tidemark.server.lag.PositionLag.orNull;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;

@@ -1,6 +1,6 @@
 package io.tidemark.server.lag;
 
-import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.lag.QueueReportBody;

@@ -2,7 +2,7 @@ package io.tidemark.server.lag;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.core.offset.Claim;
+import io.tidemark.table.Claim;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.OffsetStore;

@@ -1,6 +1,6 @@
 package io.tidemark.server.lag;
 
-import io.tidemark.core.offset.Claim;
+import io.tidemark.table.Claim;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

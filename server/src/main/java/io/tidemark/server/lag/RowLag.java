@@ -2,7 +2,7 @@ package io.tidemark.server.lag;
 
 import static io.tidemark.server.lag.PositionLag.UNKNOWN;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagCause;

@@ -1,7 +1,7 @@
 package io.tidemark.server.lag;
 
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.PackedRows;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.PackedRows;
 import io.tidemark.core.offset.RowKey;
 import java.util.HashMap;
 import java.util.Map;

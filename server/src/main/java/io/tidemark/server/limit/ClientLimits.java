@@ -4,7 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.util.AttributeKey;
 import io.tidemark.core.access.AccountLimit;
-import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.table.BrokerRows;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.OffsetCommit;

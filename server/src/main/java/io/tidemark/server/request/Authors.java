@@ -1,7 +1,7 @@
 package io.tidemark.server.request;
 
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RemotingCommand;

@@ -1,7 +1,7 @@
 package io.tidemark.server.request;
 
-import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.Notice;
+import io.tidemark.table.Claim;
+import io.tidemark.table.Notice;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.server.request;
 
-import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.table.BrokerRows;
 import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.OffsetStore;
 import java.util.BitSet;

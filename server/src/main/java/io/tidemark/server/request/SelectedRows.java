@@ -1,7 +1,7 @@
 package io.tidemark.server.request;
 
 import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.core.offset.RowSelection;
+import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 

@@ -1,7 +1,7 @@
 package io.tidemark.server.scan;
 
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.server.request.RequestExchange;

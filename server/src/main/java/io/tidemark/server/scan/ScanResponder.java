@@ -1,6 +1,6 @@
 package io.tidemark.server.scan;
 
-import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;

@@ -1,6 +1,6 @@
 package io.tidemark.server.scan;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 
 /** A scan that reads its rows from the table itself, instead of being passed every row. */
 @FunctionalInterface

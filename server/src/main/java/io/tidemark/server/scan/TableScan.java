@@ -1,6 +1,6 @@
 package io.tidemark.server.scan;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import java.io.IOException;
 
 /**

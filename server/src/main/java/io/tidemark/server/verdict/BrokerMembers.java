@@ -3,7 +3,7 @@ package io.tidemark.server.verdict;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.core.offset.Claim;
+import io.tidemark.table.Claim;
 import io.tidemark.core.protocol.BodyReader;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.verdict.BrokerCheck;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;

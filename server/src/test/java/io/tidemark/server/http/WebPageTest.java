@@ -3,7 +3,7 @@ package io.tidemark.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.CommitOffsetsBody;

@@ -4,7 +4,7 @@ import static io.tidemark.core.protocol.lag.QueueReportBody.NONE;
 import static io.tidemark.server.lag.PositionLag.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.lag.GroupStatus;

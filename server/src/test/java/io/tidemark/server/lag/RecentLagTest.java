@@ -3,7 +3,7 @@ package io.tidemark.server.lag;
 import static io.tidemark.server.lag.PositionLag.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.offset.RowSelection;
+import io.tidemark.table.RowSelection;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.start.Troubles;

@@ -2,7 +2,7 @@ package io.tidemark.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.FakeOffsetStore;

@@ -2,7 +2,7 @@ package io.tidemark.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.StoreFigures;

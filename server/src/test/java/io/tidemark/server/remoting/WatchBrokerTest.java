@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.offset.RowSelection;
+import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.ClaimResponseHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.PageResponseHeader;

@@ -2,7 +2,7 @@ package io.tidemark.server.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;

@@ -3,7 +3,7 @@ package io.tidemark.server.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.Claimant;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.MemberReport.Forecast;

@@ -1,7 +1,7 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.raft.history.AsOf;
 import io.tidemark.raft.history.History;

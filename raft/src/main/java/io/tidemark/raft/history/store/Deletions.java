@@ -1,6 +1,6 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.offset.RowKey;
 import java.util.HashSet;
 import java.util.Set;

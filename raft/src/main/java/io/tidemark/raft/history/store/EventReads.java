@@ -1,6 +1,6 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.history.EventFilter;
 import io.tidemark.raft.history.History;

@@ -1,6 +1,6 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;

@@ -1,16 +1,16 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.command.ClaimBroker;
-import io.tidemark.core.command.ClaimGroup;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.NoteBroker;
-import io.tidemark.core.command.ReleaseGroupClaim;
-import io.tidemark.core.offset.Claim;
+import io.tidemark.table.command.ClaimBroker;
+import io.tidemark.table.command.ClaimGroup;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.NoteBroker;
+import io.tidemark.table.command.ReleaseGroupClaim;
+import io.tidemark.table.Claim;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.GroupClaim;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.GroupClaim;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.AppliedEntries;
 import io.tidemark.raft.EntryChanges;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.tidemark.raft.history.store;
 
 import io.tidemark.core.codec.ByteReader;
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.table.FrozenOffsets;
 import io.tidemark.raft.EntryChanges;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.history.HistorySettings;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.thread.Threads;

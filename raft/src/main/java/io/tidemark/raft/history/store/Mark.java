@@ -2,7 +2,7 @@ package io.tidemark.raft.history.store;
 
 import io.tidemark.core.codec.ByteReader;
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 
 /** A state of the table: the index and time of its last entry. */
 record Mark(long index, long timeMillis) {

@@ -2,9 +2,9 @@ package io.tidemark.raft.history.store;
 
 import io.tidemark.core.codec.ByteReader;
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.AppliedEntries;
 import io.tidemark.raft.EntrySubscriber;
 import io.tidemark.raft.FailureKind;

@@ -2,8 +2,8 @@ package io.tidemark.raft.history.store;
 
 import io.tidemark.core.codec.ByteReader;
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import java.io.IOException;
 import java.nio.file.Files;

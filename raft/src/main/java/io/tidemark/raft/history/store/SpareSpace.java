@@ -1,6 +1,6 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.storage.DataDirectory;
 import java.io.IOException;

@@ -2,14 +2,14 @@ package io.tidemark.raft.history.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.command.Authored;
-import io.tidemark.core.command.CommitOffsets;
-import io.tidemark.core.command.CreateBookmark;
-import io.tidemark.core.command.DeleteOffsets;
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.command.Authored;
+import io.tidemark.table.command.CommitOffsets;
+import io.tidemark.table.command.CreateBookmark;
+import io.tidemark.table.command.DeleteOffsets;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.offset.RowSelection;
+import io.tidemark.table.RowSelection;
 import io.tidemark.raft.history.AsOf;
 import io.tidemark.raft.history.EventFilter;
 import io.tidemark.raft.history.History;

@@ -1,11 +1,11 @@
 package io.tidemark.raft.history.store;
 
-import io.tidemark.core.command.Authored;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.CommitOffsets;
-import io.tidemark.core.command.ResetOffsets;
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.command.Authored;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommitOffsets;
+import io.tidemark.table.command.ResetOffsets;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.history.AsOf;
 import io.tidemark.raft.history.HistoryEvent;

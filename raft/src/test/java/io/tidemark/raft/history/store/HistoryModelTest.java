@@ -2,18 +2,18 @@ package io.tidemark.raft.history.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.command.Authored;
-import io.tidemark.core.command.CloneGroup;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.CommitOffsets;
-import io.tidemark.core.command.DeleteOffsets;
-import io.tidemark.core.command.ResetOffsets;
-import io.tidemark.core.command.RestoreOffsets;
-import io.tidemark.core.offset.ChangeKind;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.command.Authored;
+import io.tidemark.table.command.CloneGroup;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommitOffsets;
+import io.tidemark.table.command.DeleteOffsets;
+import io.tidemark.table.command.ResetOffsets;
+import io.tidemark.table.command.RestoreOffsets;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.offset.RowSelection;
+import io.tidemark.table.RowSelection;
 import io.tidemark.raft.history.AsOf;
 import io.tidemark.raft.history.History;
 import io.tidemark.raft.history.HistoryEvent;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.core.command.CommitOffsets;
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.command.CommitOffsets;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.raft.AppliedEntries;
 import io.tidemark.raft.EntryChanges;
 import io.tidemark.raft.history.AsOf;

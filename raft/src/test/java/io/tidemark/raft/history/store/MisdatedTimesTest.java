@@ -3,7 +3,7 @@ package io.tidemark.raft.history.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.start.Troubles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.tidemark.raft.history.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.command.ConditionalPosition;
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.command.ConditionalPosition;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.EntrySubscriber;

@@ -3,12 +3,12 @@ package io.tidemark.raft.history.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.core.command.Authored;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.offset.ChangeObserver;
+import io.tidemark.table.command.Authored;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.ChangeObserver;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.TableSummary;
 import io.tidemark.raft.AppliedEntries;
 import io.tidemark.raft.EntryChanges;
 import io.tidemark.raft.FailureKind;

@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.admin;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.Consistency;

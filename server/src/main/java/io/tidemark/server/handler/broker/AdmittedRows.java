@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.table.BrokerRows;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.BrokerRowsBody;

@@ -1,9 +1,9 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.BrokerWrite;
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.Author;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.BrokerWrite;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.protocol.AdminChangeHeader;
 import io.tidemark.core.protocol.AdvanceBrokerRequestHeader;
 import io.tidemark.core.protocol.AnswerHeader;

@@ -1,9 +1,9 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.ChangeKind;
-import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.Claim;
+import io.tidemark.table.Claimant;
 import io.tidemark.core.protocol.ClaimBrokerRequestHeader;
 import io.tidemark.core.protocol.ClaimResponseHeader;
 import io.tidemark.core.protocol.ExtFields;

@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.table.BrokerRows;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.BrokerRowsBody;
 

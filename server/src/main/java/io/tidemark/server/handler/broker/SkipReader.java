@@ -1,7 +1,7 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.core.offset.ChangeKind;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.report.BrokerEvent;

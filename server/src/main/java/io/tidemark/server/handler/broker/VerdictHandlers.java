@@ -1,7 +1,7 @@
 package io.tidemark.server.handler.broker;
 
 import io.tidemark.core.access.Permission;
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ErrorKind;

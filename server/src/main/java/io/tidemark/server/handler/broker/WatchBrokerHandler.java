@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.core.offset.BrokerChanges;
+import io.tidemark.table.BrokerChanges;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.WatchBrokerRequestHeader;
 import io.tidemark.core.protocol.WatchResponseHeader;

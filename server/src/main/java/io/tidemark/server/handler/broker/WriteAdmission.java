@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.core.offset.Claim;
+import io.tidemark.table.Claim;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

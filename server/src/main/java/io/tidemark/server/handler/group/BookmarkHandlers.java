@@ -1,10 +1,10 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.Bookmark;
-import io.tidemark.core.offset.ChangeKind;
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.Author;
+import io.tidemark.table.Bookmark;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BookmarkListBody;

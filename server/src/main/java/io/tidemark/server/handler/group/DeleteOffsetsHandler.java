@@ -1,7 +1,7 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.core.offset.ChangeKind;
-import io.tidemark.core.offset.RowSelection;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.DeleteOffsetsRequestHeader;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;

@@ -1,7 +1,7 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.GroupOffsetsBody;
 import io.tidemark.core.protocol.PageResponseHeader;

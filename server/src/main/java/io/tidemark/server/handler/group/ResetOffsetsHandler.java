@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.RemotingCommand;

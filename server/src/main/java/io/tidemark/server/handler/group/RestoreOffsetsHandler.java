@@ -1,8 +1,8 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.core.offset.OffsetView;
+import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.FieldName;

@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.history;
 
-import io.tidemark.core.offset.Author;
+import io.tidemark.table.Author;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.EventsBody;

@@ -1,7 +1,7 @@
 package io.tidemark.server.handler.history;
 
 import io.tidemark.core.access.Permission;
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.AsOfRequestHeader;

@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.lag;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;

@@ -1,7 +1,7 @@
 package io.tidemark.server.handler.lag;
 
-import io.tidemark.core.offset.FrozenOffsets;
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;

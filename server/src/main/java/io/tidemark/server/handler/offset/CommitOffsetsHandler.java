@@ -1,8 +1,8 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.ChangeKind;
-import io.tidemark.core.offset.Claim;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.Claim;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AuthorHeader;

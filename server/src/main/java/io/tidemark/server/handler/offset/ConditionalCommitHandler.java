@@ -1,7 +1,7 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.core.command.ConditionalPosition;
-import io.tidemark.core.command.Fence;
+import io.tidemark.table.command.ConditionalPosition;
+import io.tidemark.table.command.Fence;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ConditionalCommitBody;

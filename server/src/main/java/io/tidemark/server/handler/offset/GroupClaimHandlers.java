@@ -1,7 +1,7 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.core.offset.ChangeKind;
-import io.tidemark.core.offset.GroupClaim;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.GroupClaim;
 import io.tidemark.core.protocol.ClaimGroupRequestHeader;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.GroupClaimResponseHeader;

@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ExtFields;

@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.server.lag.LagView;
 import io.tidemark.server.lag.RowLag;

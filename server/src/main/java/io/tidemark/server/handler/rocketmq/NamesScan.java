@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.table.OffsetRow;
 import io.tidemark.server.request.BrokerScope;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;

@@ -12,7 +12,7 @@ import io.tidemark.client.Credentials;
 import io.tidemark.client.InvalidRequestException;
 import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.TidemarkClient;
-import io.tidemark.core.offset.Claimant;
+import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;

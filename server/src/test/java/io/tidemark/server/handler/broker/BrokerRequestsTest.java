@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.BrokerRowsBody;
 import io.tidemark.core.protocol.ClaimBrokerRequestHeader;
 import io.tidemark.core.protocol.ClaimResponseHeader;

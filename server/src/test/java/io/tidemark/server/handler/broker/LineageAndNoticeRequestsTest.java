@@ -4,10 +4,10 @@ import static io.tidemark.server.remoting.BrokerSession.errorOf;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.ChangeKind;
-import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.Notice;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.Claim;
+import io.tidemark.table.Notice;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;

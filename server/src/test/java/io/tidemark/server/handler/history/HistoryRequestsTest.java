@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import io.tidemark.core.offset.Author;
-import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.EventsBody;

@@ -8,7 +8,7 @@ import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.disk.SmallDisks;
 import io.tidemark.failover.run.Fault;

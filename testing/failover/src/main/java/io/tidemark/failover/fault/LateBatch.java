@@ -1,7 +1,7 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.core.command.CommandCodec;
-import io.tidemark.core.command.CommitOffsets;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.Consistency;

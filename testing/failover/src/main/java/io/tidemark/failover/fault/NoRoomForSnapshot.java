@@ -2,7 +2,7 @@ package io.tidemark.failover.fault;
 
 import static io.tidemark.testkit.cluster.ClusterNode.REPLICATION_FAULT;
 
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.testkit.disk.SmallDisks;

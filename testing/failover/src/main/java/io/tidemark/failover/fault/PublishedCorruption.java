@@ -3,7 +3,7 @@ package io.tidemark.failover.fault;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.ForgedOffsets;
 import io.tidemark.testkit.disk.FileDamage;

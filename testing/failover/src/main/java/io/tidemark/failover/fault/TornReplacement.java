@@ -2,7 +2,7 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.disk.SystemCallInjection;
 import io.tidemark.failover.run.Fault;

@@ -2,8 +2,8 @@ package io.tidemark.failover.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.snapshot.LoadedSnapshot;
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.LoadedSnapshot;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

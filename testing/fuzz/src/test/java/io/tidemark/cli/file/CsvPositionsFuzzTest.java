@@ -9,7 +9,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.tidemark.cli.connect.DefaultBroker;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.snapshot.SnapshotFormatException;
+import io.tidemark.table.snapshot.SnapshotFormatException;
 import io.tidemark.fuzz.InputFile;
 import java.io.IOException;
 import java.nio.file.Path;

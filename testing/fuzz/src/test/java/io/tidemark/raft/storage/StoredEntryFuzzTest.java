@@ -8,7 +8,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.tidemark.core.log.LoggedEntry;
+import io.tidemark.table.stopped.LoggedEntry;
 import io.tidemark.fuzz.AllocationBound;
 import io.tidemark.fuzz.Checksums;
 import io.tidemark.fuzz.GoldenFiles;

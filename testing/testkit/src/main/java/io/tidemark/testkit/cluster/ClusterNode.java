@@ -8,7 +8,7 @@ import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;

@@ -1,10 +1,10 @@
 package io.tidemark.testkit.cluster;
 
-import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.snapshot.LoadedSnapshot;
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
-import io.tidemark.core.snapshot.OffsetSnapshotWriter;
+import io.tidemark.table.snapshot.LoadedSnapshot;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.OffsetSnapshotWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -2,9 +2,9 @@ package io.tidemark.testkit.cluster;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.core.offset.TableSummary;
+import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

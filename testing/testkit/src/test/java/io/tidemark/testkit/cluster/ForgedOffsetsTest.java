@@ -2,12 +2,12 @@ package io.tidemark.testkit.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.offset.OffsetTable;
-import io.tidemark.core.offset.OffsetView;
-import io.tidemark.core.snapshot.LoadedSnapshot;
-import io.tidemark.core.snapshot.OffsetSnapshotLoader;
-import io.tidemark.core.snapshot.OffsetSnapshotWriter;
-import io.tidemark.core.snapshot.SnapshotOrigin;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.snapshot.LoadedSnapshot;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.OffsetSnapshotWriter;
+import io.tidemark.table.snapshot.SnapshotOrigin;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,8 +1,0 @@
-/**
- * The commands that change the offset table, and their encoding as Raft log entries. Within Tidemark, uses only
- * {@code core.offset}.
- */
-@NullMarked
-package io.tidemark.core.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Reads and writes {@code consumerOffset.json}, which is both the Raft snapshot and a file that a RocketMQ broker can
- * load. The layout is described in docs/reference/snapshot-format.md. Within Tidemark, uses only
- * {@code core.offset} and {@code core.file}.
- */
-@NullMarked
-package io.tidemark.core.snapshot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.tidemark.core.snapshot;
-
-import org.jspecify.annotations.NullMarked;

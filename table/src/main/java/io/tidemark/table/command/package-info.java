@@ -1,0 +1,8 @@
+/**
+ * The commands that change the offset table, and their encoding as Raft log entries. Within Tidemark, uses only
+ * {@code core.offset}.
+ */
+@NullMarked
+package io.tidemark.table.command;
+
+import org.jspecify.annotations.NullMarked;

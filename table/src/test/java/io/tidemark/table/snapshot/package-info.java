@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.table.snapshot;
+
+import org.jspecify.annotations.NullMarked;
