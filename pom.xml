@@ -32,6 +32,7 @@
     <modules>
         <module>core</module>
         <module>table</module>
+        <module>advice</module>
         <module>client</module>
         <module>cli</module>
         <module>testing/testkit</module>
@@ -170,6 +171,11 @@
             <dependency>
                 <groupId>io.tidemark</groupId>
                 <artifactId>tidemark-table</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.tidemark</groupId>
+                <artifactId>tidemark-advice</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

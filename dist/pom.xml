@@ -19,6 +19,11 @@
     </properties>
 
     <dependencies>
+        <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-advice</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- The package separates the command line's dependencies (scope compile) from server-only ones (scope
              provided). Shared dependencies have scope compile. -->
         <dependency>

@@ -23,6 +23,10 @@
             <artifactId>tidemark-table</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-advice</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.alipay.sofa</groupId>
             <artifactId>jraft-core</artifactId>
         </dependency>

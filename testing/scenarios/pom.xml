@@ -21,6 +21,10 @@
         </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-advice</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.tidemark</groupId>
             <artifactId>tidemark-client</artifactId>
         </dependency>
         <dependency>

@@ -12,7 +12,7 @@ import io.tidemark.core.protocol.verdict.Rejection;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
-import io.tidemark.core.report.SiteReport;
+import io.tidemark.advice.SiteReport;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RequestCode;
-import io.tidemark.core.report.NodeWarnings;
+import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.core.version.BuildVersion;
 import java.io.IOException;
 import java.time.Duration;

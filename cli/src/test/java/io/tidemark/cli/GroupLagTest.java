@@ -11,7 +11,7 @@ import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
-import io.tidemark.core.report.GroupAdvice;
+import io.tidemark.advice.GroupAdvice;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
-import io.tidemark.core.protocol.verdict.Verdicts;
+import io.tidemark.advice.verdict.Verdicts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

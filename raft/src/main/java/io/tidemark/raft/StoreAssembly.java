@@ -7,7 +7,7 @@ import io.tidemark.table.Claim;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.table.OffsetView;
 import io.tidemark.table.TableSummary;
-import io.tidemark.core.report.NodeWarnings;
+import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.admin.ElectionTimerWatch;

@@ -6,7 +6,7 @@ import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerNotice;
 import io.tidemark.client.BrokerStatus;
-import io.tidemark.core.report.Words;
+import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -17,7 +17,7 @@ import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.core.report.BrokerState;
+import io.tidemark.advice.BrokerState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.tidemark.client.BrokerNotice;
 import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.core.report.SiteReport;
+import io.tidemark.advice.SiteReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

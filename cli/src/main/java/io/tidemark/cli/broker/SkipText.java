@@ -3,9 +3,9 @@ package io.tidemark.cli.broker;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.core.report.SiteReport;
-import io.tidemark.core.report.Skip;
-import io.tidemark.core.report.Words;
+import io.tidemark.advice.SiteReport;
+import io.tidemark.advice.Skip;
+import io.tidemark.core.text.Words;
 import java.util.List;
 
 /** Prints a report's skipped messages for people. */

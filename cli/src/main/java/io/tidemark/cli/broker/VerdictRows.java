@@ -9,7 +9,7 @@ import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.BrokerVerdict.Member;
 import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.core.report.Fix;
+import io.tidemark.advice.Fix;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

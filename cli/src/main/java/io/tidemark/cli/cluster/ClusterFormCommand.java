@@ -15,7 +15,7 @@ import io.tidemark.client.OutcomeUnknownException;
 import io.tidemark.client.StepAnswer;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.core.report.NodeWarnings;
+import io.tidemark.core.text.NodeWarnings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.spelling.NearestName;
+import io.tidemark.advice.spelling.NearestName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -17,7 +17,7 @@ import io.tidemark.client.TlsOptions;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.core.spelling.ShellWord;
+import io.tidemark.advice.spelling.ShellWord;
 import io.tidemark.core.tls.PemException;
 import java.io.IOException;
 import java.time.Duration;

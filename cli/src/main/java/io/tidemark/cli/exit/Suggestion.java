@@ -1,6 +1,6 @@
 package io.tidemark.cli.exit;
 
-import io.tidemark.core.spelling.NearestName;
+import io.tidemark.advice.spelling.NearestName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

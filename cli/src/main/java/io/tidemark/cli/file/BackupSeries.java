@@ -1,6 +1,6 @@
 package io.tidemark.cli.file;
 
-import io.tidemark.core.report.Words;
+import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.client.GroupLag;
 import io.tidemark.client.PositionLag;
-import io.tidemark.core.report.Words;
+import io.tidemark.core.text.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -18,7 +18,7 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.report.SiteReport;
+import io.tidemark.advice.SiteReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.output;
 
-import io.tidemark.core.report.Words;
+import io.tidemark.core.text.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -12,7 +12,7 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.report.Words;
+import io.tidemark.core.text.Words;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.tidemark.client.PositionLag;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.core.report.Words;
+import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

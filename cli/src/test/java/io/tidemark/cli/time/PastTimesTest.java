@@ -3,7 +3,7 @@ package io.tidemark.cli.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.core.report.Words;
+import io.tidemark.core.text.Words;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.tidemark.raft.admin;
 
-import io.tidemark.core.report.NodeWarnings;
+import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.raft.start.Troubles;
 import java.nio.file.Path;
 import java.time.Duration;

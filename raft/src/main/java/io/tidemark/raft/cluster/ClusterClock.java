@@ -1,7 +1,7 @@
 package io.tidemark.raft.cluster;
 
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.tidemark.core.report.Words;
+import io.tidemark.core.text.Words;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

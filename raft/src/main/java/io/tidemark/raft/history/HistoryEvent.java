@@ -2,7 +2,7 @@ package io.tidemark.raft.history;
 
 import io.tidemark.table.Author;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.report.BrokerEvent;
+import io.tidemark.advice.BrokerEvent;
 import java.util.List;
 
 /**

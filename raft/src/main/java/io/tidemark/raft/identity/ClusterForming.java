@@ -1,7 +1,7 @@
 package io.tidemark.raft.identity;
 
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.report.NodeWarnings;
+import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.start.StartCancelledException;

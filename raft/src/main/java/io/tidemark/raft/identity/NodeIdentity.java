@@ -2,7 +2,7 @@ package io.tidemark.raft.identity;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.report.SplitCluster;
+import io.tidemark.core.text.SplitCluster;
 import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;

@@ -1,6 +1,6 @@
 package io.tidemark.raft.start;
 
-import io.tidemark.core.report.SplitCluster;
+import io.tidemark.core.text.SplitCluster;
 import java.nio.file.Path;
 
 /** Thrown when the data directory and the configured peers belong to different clusters. */

@@ -1,6 +1,6 @@
 package io.tidemark.server.http;
 
-import io.tidemark.core.report.NodeWarnings;
+import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;

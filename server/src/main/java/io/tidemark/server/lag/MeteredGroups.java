@@ -1,6 +1,6 @@
 package io.tidemark.server.lag;
 
-import io.tidemark.core.spelling.GroupPattern;
+import io.tidemark.advice.spelling.GroupPattern;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,7 +2,7 @@ package io.tidemark.server.settings;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.core.protocol.HostPort;
-import io.tidemark.core.spelling.GroupPattern;
+import io.tidemark.advice.spelling.GroupPattern;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.history.HistorySettings;
 import io.tidemark.server.lag.MeteredGroups;

@@ -2,7 +2,7 @@ package io.tidemark.server.settings;
 
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.HostPort;
-import io.tidemark.core.spelling.GroupPattern;
+import io.tidemark.advice.spelling.GroupPattern;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.server.lag.LagLimit;
 import io.tidemark.server.lag.MeteredGroups;

@@ -1,6 +1,6 @@
 package io.tidemark.server.settings;
 
-import io.tidemark.core.spelling.NearestName;
+import io.tidemark.advice.spelling.NearestName;
 import io.tidemark.server.settings.SettingsFile.Entry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.tidemark.server.settings;
 
 import io.tidemark.core.protocol.HostPort;
-import io.tidemark.core.spelling.NearestName;
+import io.tidemark.advice.spelling.NearestName;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.history.HistorySettings;

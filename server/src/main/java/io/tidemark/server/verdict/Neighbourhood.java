@@ -3,7 +3,7 @@ package io.tidemark.server.verdict;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Rejection;
-import io.tidemark.core.protocol.verdict.Verdicts;
+import io.tidemark.advice.verdict.Verdicts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

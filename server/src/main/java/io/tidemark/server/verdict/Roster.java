@@ -2,11 +2,11 @@ package io.tidemark.server.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.core.protocol.verdict.Coverage;
+import io.tidemark.advice.verdict.Coverage;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Rejection;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.core.protocol.verdict.Verdicts;
+import io.tidemark.advice.verdict.Verdicts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.tidemark.server.verdict;
 
-import io.tidemark.core.report.BrokerNote;
+import io.tidemark.advice.BrokerNote;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

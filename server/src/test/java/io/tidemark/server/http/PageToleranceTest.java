@@ -3,7 +3,7 @@ package io.tidemark.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.table.TableSummary;
-import io.tidemark.core.report.NodeWarnings;
+import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.StoreFigures.Peer;
 import io.tidemark.raft.StoreStatus;

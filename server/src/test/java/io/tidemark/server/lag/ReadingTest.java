@@ -14,7 +14,7 @@ import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
-import io.tidemark.core.spelling.GroupPattern;
+import io.tidemark.advice.spelling.GroupPattern;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import java.util.HashMap;

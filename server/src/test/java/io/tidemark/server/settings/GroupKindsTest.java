@@ -4,7 +4,7 @@ import static io.tidemark.server.lag.PositionLag.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.core.spelling.GroupPattern;
+import io.tidemark.advice.spelling.GroupPattern;
 import io.tidemark.server.lag.LagLimit;
 import io.tidemark.server.lag.MeteredGroups;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
 import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.core.report.Repeats;
+import io.tidemark.advice.Repeats;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.server.request.BrokerNames;

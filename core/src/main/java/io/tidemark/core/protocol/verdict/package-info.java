@@ -1,4 +1,4 @@
-/** The reports of a broker's members, and the verdict that they give: whether the next failover is protected. */
+/** The reports of a broker's members, and the verdicts that a node returns. */
 @NullMarked
 package io.tidemark.core.protocol.verdict;
 

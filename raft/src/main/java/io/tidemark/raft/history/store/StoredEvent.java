@@ -14,7 +14,7 @@ import io.tidemark.table.command.NoteBroker;
 import io.tidemark.table.Author;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.report.BrokerNote;
+import io.tidemark.advice.BrokerNote;
 import io.tidemark.raft.EntryChanges;
 import io.tidemark.raft.history.HistoryEvent;
 import java.util.ArrayList;

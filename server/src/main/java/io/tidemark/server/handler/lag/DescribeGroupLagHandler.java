@@ -11,7 +11,7 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagPaging;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
-import io.tidemark.core.report.GroupAdvice;
+import io.tidemark.advice.GroupAdvice;
 import io.tidemark.server.lag.GroupTally;
 import io.tidemark.server.lag.Lag;
 import io.tidemark.server.lag.LagView;

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.tidemark.client.TidemarkException;
-import io.tidemark.core.report.Repeats;
-import io.tidemark.core.report.SiteReport;
+import io.tidemark.advice.Repeats;
+import io.tidemark.advice.SiteReport;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;

@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.run;
 
 import io.tidemark.client.TidemarkException;
-import io.tidemark.core.report.Loss;
-import io.tidemark.core.report.SiteReport;
+import io.tidemark.advice.Loss;
+import io.tidemark.advice.SiteReport;
 import java.util.List;
 import java.util.stream.Stream;
 

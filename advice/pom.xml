@@ -1,0 +1,22 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.tidemark</groupId>
+        <artifactId>tidemark</artifactId>
+        <version>0.8.0</version>
+    </parent>
+
+    <artifactId>tidemark-advice</artifactId>
+    <name>Tidemark advice</name>
+    <description>The rules and the wording of verdicts, reports and next steps.</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-core</artifactId>
+        </dependency>
+    </dependencies>
+</project>

@@ -1,0 +1,51 @@
+package io.tidemark.advice.verdict;
+
+import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.MemberReport.Peer;
+import io.tidemark.advice.verdict.Verdicts.Heard;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Matches the clients that a node rejects with the replicas of one broker that do not report. */
+record RejectedReplicas(String broker, List<Heard> reports, List<Rejection> rejections) {
+    /** Returns a rejection from the replica's host, or else one for this broker from an address that no replica is known by. */
+    Optional<Rejection> of(String replica) {
+        return rejections.stream()
+                .filter(each -> (each.broker().isEmpty() || namesBroker(each)) && isFrom(each, replica))
+                .max(Comparator.comparing(this::namesBroker))
+                .or(() -> rejections.stream()
+                        .filter(each -> namesBroker(each) && addresses().noneMatch(known -> isFrom(each, known)))
+                        .findFirst());
+    }
+
+    /** Adds the replica's rejection to a finding, if it has one. */
+    Finding explain(Finding finding, String replica) {
+        return of(replica).map(finding::because).orElse(finding);
+    }
+
+    /** As above, for a replica whose address is not known. */
+    Finding explain(Finding finding) {
+        return rejections.stream()
+                .filter(this::namesBroker)
+                .findFirst()
+                .map(finding::because)
+                .orElse(finding);
+    }
+
+    private boolean namesBroker(Rejection rejection) {
+        return rejection.broker().equals(broker);
+    }
+
+    private Stream<String> addresses() {
+        return reports.stream()
+                .map(Heard::report)
+                .flatMap(report -> Stream.concat(
+                        Stream.of(report.address()), report.peers().stream().map(Peer::link)));
+    }
+
+    private static boolean isFrom(Rejection rejection, String hostAndPort) {
+        return hostAndPort.replaceAll("^\\[|]?:[0-9]+$", "").equals(rejection.address());
+    }
+}
