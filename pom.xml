@@ -38,6 +38,7 @@
         <module>testing/testkit</module>
         <module>testing/failover</module>
         <module>raft</module>
+        <module>history</module>
         <module>server</module>
         <module>rocketmq</module>
         <module>broker</module>
@@ -181,6 +182,11 @@
             <dependency>
                 <groupId>io.tidemark</groupId>
                 <artifactId>tidemark-raft</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.tidemark</groupId>
+                <artifactId>tidemark-history</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -24,6 +24,11 @@
             <artifactId>tidemark-advice</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-history</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- The package separates the command line's dependencies (scope compile) from server-only ones (scope
              provided). Shared dependencies have scope compile. -->
         <dependency>

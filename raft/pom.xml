@@ -23,10 +23,6 @@
             <artifactId>tidemark-table</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-advice</artifactId>
-        </dependency>
-        <dependency>
             <groupId>com.alipay.sofa</groupId>
             <artifactId>jraft-core</artifactId>
         </dependency>
@@ -91,6 +87,32 @@
                     <scope>test</scope>
                 </dependency>
             </dependencies>
+            <build>
+                <plugins>
+                    <!-- A test of the history uses the same three stores. -->
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-jar-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>test-fixtures</id>
+                                <goals>
+                                    <goal>test-jar</goal>
+                                </goals>
+                                <configuration>
+                                    <!-- Created even with -Dmaven.test.skip, because Maven resolves it all the same. -->
+                                    <skip>false</skip>
+                                    <includes>
+                                        <include>**/RecordingRead*.class</include>
+                                        <include>**/TestSettings*.class</include>
+                                        <include>**/ThreeStores*.class</include>
+                                    </includes>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
     </profiles>
 </project>

@@ -35,6 +35,10 @@
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-advice</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-history</artifactId>
+        </dependency>
         <!-- As in raft, netty-all's modules are excluded. The server needs one additional module. -->
         <dependency>
             <groupId>io.netty</groupId>

@@ -16,7 +16,7 @@ import io.tidemark.core.protocol.lag.ResetState;
 import io.tidemark.advice.BrokerState;
 import io.tidemark.advice.Skip;
 import io.tidemark.raft.StoreStatus;
-import io.tidemark.raft.history.HistoryStatus;
+import io.tidemark.history.HistoryStatus;
 import io.tidemark.server.verdict.Takeover;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.tidemark.server;
 import io.tidemark.raft.ReplicatedOffsetStore;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.StoreSettings;
-import io.tidemark.raft.history.store.NodeHistory;
+import io.tidemark.history.store.NodeHistory;
 import io.tidemark.raft.identity.NodeStorage;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.DirectoryInUseException;

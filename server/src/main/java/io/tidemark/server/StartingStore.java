@@ -28,7 +28,7 @@ import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.TableListener;
 import io.tidemark.raft.Watch;
-import io.tidemark.raft.history.History;
+import io.tidemark.history.History;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.request.NodeStore;
 import java.time.Duration;

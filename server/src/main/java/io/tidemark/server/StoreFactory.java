@@ -4,7 +4,7 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.StoreSettings;
-import io.tidemark.raft.history.History;
+import io.tidemark.history.History;
 import io.tidemark.server.request.NodeStore;
 import io.tidemark.server.settings.ServerSettings;
 import java.util.Optional;

@@ -2,15 +2,15 @@ package io.tidemark.server;
 
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
-import io.tidemark.raft.history.AsOf;
-import io.tidemark.raft.history.ExportPart;
-import io.tidemark.raft.history.History;
-import io.tidemark.raft.history.HistoryEvent;
-import io.tidemark.raft.history.HistoryPage;
-import io.tidemark.raft.history.HistoryRange;
-import io.tidemark.raft.history.HistorySample;
-import io.tidemark.raft.history.HistoryStatus;
-import io.tidemark.raft.history.KnownOffset;
+import io.tidemark.history.AsOf;
+import io.tidemark.history.ExportPart;
+import io.tidemark.history.History;
+import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.HistoryPage;
+import io.tidemark.history.HistoryRange;
+import io.tidemark.history.HistorySample;
+import io.tidemark.history.HistoryStatus;
+import io.tidemark.history.KnownOffset;
 import java.util.function.Supplier;
 
 /** Stands in for the history while the node starts, and rejects every read. */

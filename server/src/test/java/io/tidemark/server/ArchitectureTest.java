@@ -187,7 +187,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule serverAndHistoryUseOnlyTheApiOfRaft = noClasses()
             .that()
-            .resideInAnyPackage("io.tidemark.server..", "io.tidemark.raft.history..")
+            .resideInAnyPackage("io.tidemark.server..", "io.tidemark.history..")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(
@@ -196,12 +196,12 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyTheFactoryKnowsTheStoreOfTheHistory = noClasses()
             .that()
-            .resideOutsideOfPackage("io.tidemark.raft.history.store")
+            .resideOutsideOfPackage("io.tidemark.history.store")
             .and()
             .doNotBelongToAnyOf(ReplicatedStoreFactory.class)
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("io.tidemark.raft.history.store");
+            .resideInAPackage("io.tidemark.history.store");
 
     @ArchTest
     static final ArchRule threadsAreCreatedInOnePlace = noClasses()

@@ -2,7 +2,7 @@ package io.tidemark.server.metrics;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.raft.history.HistoryStatus;
+import io.tidemark.history.HistoryStatus;
 import java.util.function.Supplier;
 
 /** Gauges of this node's history. All gauges in one scrape come from the same sample. */

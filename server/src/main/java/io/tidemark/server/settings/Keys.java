@@ -4,7 +4,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.core.protocol.HostPort;
 import io.tidemark.advice.spelling.GroupPattern;
 import io.tidemark.raft.StoreSettings.MemberAddress;
-import io.tidemark.raft.history.HistorySettings;
+import io.tidemark.history.HistorySettings;
 import io.tidemark.server.lag.MeteredGroups;
 import java.nio.file.Path;
 import java.util.ArrayList;

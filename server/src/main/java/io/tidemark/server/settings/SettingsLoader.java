@@ -4,7 +4,7 @@ import io.tidemark.core.protocol.HostPort;
 import io.tidemark.advice.spelling.NearestName;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.BindAddress;
-import io.tidemark.raft.history.HistorySettings;
+import io.tidemark.history.HistorySettings;
 import io.tidemark.server.lag.MeteredGroups;
 import io.tidemark.server.settings.SettingsFile.Entry;
 import java.nio.file.Path;

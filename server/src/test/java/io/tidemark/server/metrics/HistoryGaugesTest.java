@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.tidemark.raft.history.HistoryStatus;
+import io.tidemark.history.HistoryStatus;
 import org.junit.jupiter.api.Test;
 
 class HistoryGaugesTest {

@@ -37,7 +37,7 @@ import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.TableListener;
 import io.tidemark.raft.Watch;
-import io.tidemark.raft.history.History;
+import io.tidemark.history.History;
 import io.tidemark.raft.read.BrokerFeeds;
 import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.PendingRead;

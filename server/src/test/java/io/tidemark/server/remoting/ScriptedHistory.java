@@ -1,15 +1,15 @@
 package io.tidemark.server.remoting;
 
 import io.tidemark.raft.ReadListener;
-import io.tidemark.raft.history.AsOf;
-import io.tidemark.raft.history.ExportPart;
-import io.tidemark.raft.history.History;
-import io.tidemark.raft.history.HistoryEvent;
-import io.tidemark.raft.history.HistoryPage;
-import io.tidemark.raft.history.HistoryRange;
-import io.tidemark.raft.history.HistorySample;
-import io.tidemark.raft.history.HistoryStatus;
-import io.tidemark.raft.history.KnownOffset;
+import io.tidemark.history.AsOf;
+import io.tidemark.history.ExportPart;
+import io.tidemark.history.History;
+import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.HistoryPage;
+import io.tidemark.history.HistoryRange;
+import io.tidemark.history.HistorySample;
+import io.tidemark.history.HistoryStatus;
+import io.tidemark.history.KnownOffset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -5,10 +5,10 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.SamplesBody;
-import io.tidemark.raft.history.HistoryEvent;
-import io.tidemark.raft.history.HistoryPage;
-import io.tidemark.raft.history.HistorySample;
-import io.tidemark.raft.history.KnownOffset;
+import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.HistoryPage;
+import io.tidemark.history.HistorySample;
+import io.tidemark.history.KnownOffset;
 import java.util.List;
 
 /** Converts pages of history to response bodies. */

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.history.store;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The API of a node's history: queries, their results and the settings. {@code history.store} implements it. */
-@NullMarked
-package io.tidemark.raft.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * A node's history store; {@code docs/internals/history.md} describes its design. Internal: {@code NodeHistory} is public
- * only for the composition root and the benchmarks.
- */
-@NullMarked
-package io.tidemark.raft.history.store;
-
-import org.jspecify.annotations.NullMarked;

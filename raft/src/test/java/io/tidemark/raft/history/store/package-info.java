@@ -1,4 +1,0 @@
-@NullMarked
-package io.tidemark.raft.history.store;
-
-import org.jspecify.annotations.NullMarked;
