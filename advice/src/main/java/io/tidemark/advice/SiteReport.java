@@ -38,7 +38,7 @@ public record SiteReport(
         List<Loss> losses,
         String skipped,
         List<Skip> skips,
-        List<Term> legend) {
+        List<LegendEntry> legend) {
     /** How a broker gets the plug-in. */
     public static final String BEGIN =
             "Run your site's brokers/install on the broker's host, and restart the broker. Without a site, copy the tidemark-broker jar into its lib/ directory, and add tidemarkServers=HOST:PORT,... and tidemarkMode=observe to its broker.conf.";
@@ -121,11 +121,11 @@ public record SiteReport(
                         .toList(),
                 failovers,
                 leftOut(brokers, retired),
-                Term.NOT_COUNTED,
+                LegendEntry.NOT_COUNTED,
                 losses,
                 Skip.headline(skips),
                 skips,
-                Term.LEGEND);
+                LegendEntry.LEGEND);
     }
 
     static long gain(BrokerSummary broker) {

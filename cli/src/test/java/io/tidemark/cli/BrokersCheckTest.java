@@ -8,7 +8,7 @@ import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
@@ -116,7 +116,7 @@ class BrokersCheckTest {
                         "report",
                         SiteReport.decode(TableNode.checked(List.of())),
                         "rejections",
-                        List.of(new Rejection("h", "b", "Wrong key.", "Fix.")))));
+                        List.of(new RejectedClient("h", "b", "Wrong key.", "Fix.")))));
         for (String words : List.of("check", "check b")) {
             assertThat(command(words).err()).contains("Wrong key.", "Fix.");
             assertThat(command(words).exitCode()).isEqualTo(ExitCode.NOT_FOUND);

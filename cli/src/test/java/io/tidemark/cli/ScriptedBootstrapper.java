@@ -1,9 +1,9 @@
 package io.tidemark.cli;
 
-import io.tidemark.table.stopped.ClusterFounder;
-import io.tidemark.table.stopped.Founding;
-import io.tidemark.table.stopped.FoundingPlan;
-import io.tidemark.table.stopped.FoundingPlan.Standing;
+import io.tidemark.table.stopped.OfflineBootstrapper;
+import io.tidemark.table.stopped.OfflineBootstrap;
+import io.tidemark.table.stopped.BootstrapPlan;
+import io.tidemark.table.stopped.BootstrapPlan.Standing;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -13,10 +13,10 @@ import java.util.Locale;
  * {@code founded}, {@code opposed} (there is an objection) or {@code finished} (an earlier bootstrap was interrupted). The
  * new cluster is named after its source and the reason.
  */
-public final class ScriptedBootstrapper implements ClusterFounder {
+public final class ScriptedBootstrapper implements OfflineBootstrapper {
 
     @Override
-    public Founding withBackup(String settings, String backup, boolean execute) throws IOException {
+    public OfflineBootstrap withBackup(String settings, String backup, boolean execute) throws IOException {
         if (backup.equals("damaged")) {
             throw new IOException("damaged: it is cut off. Nothing was changed.");
         }
@@ -24,17 +24,17 @@ public final class ScriptedBootstrapper implements ClusterFounder {
     }
 
     @Override
-    public Founding withRemains(String settings, boolean execute) {
+    public OfflineBootstrap withRemains(String settings, boolean execute) {
         return bootstrap(settings, "of-remains", execute);
     }
 
-    private static Founding bootstrap(String settings, String clusterId, boolean execute) {
+    private static OfflineBootstrap bootstrap(String settings, String clusterId, boolean execute) {
         boolean opposed = settings.equals("opposed");
         boolean finished = settings.equals("finished");
         Standing standing = opposed
                 ? Standing.EMPTY
                 : finished ? Standing.USED : Standing.valueOf(settings.toUpperCase(Locale.ROOT));
-        FoundingPlan plan = new FoundingPlan(
+        BootstrapPlan plan = new BootstrapPlan(
                 "n1",
                 "/data",
                 "old",
@@ -48,9 +48,9 @@ public final class ScriptedBootstrapper implements ClusterFounder {
                 opposed ? "n2 runs." : "",
                 finished,
                 "h1:1");
-        return new Founding() {
+        return new OfflineBootstrap() {
             @Override
-            public FoundingPlan plan() {
+            public BootstrapPlan plan() {
                 return plan;
             }
 

@@ -46,8 +46,8 @@ public final class History {
     public HistoryResult<HistoryEvent> events(HistoryQuery query) throws TidemarkException {
         return read(
                 after -> request(query, false, after),
-                response -> HistoryPage.events(response, query.deletions ? "" : query.group),
-                HistoryPage::appendEvents,
+                response -> HistoryResponse.events(response, query.deletions ? "" : query.group),
+                HistoryResponse::appendEvents,
                 query.limit);
     }
 
@@ -55,7 +55,7 @@ public final class History {
     public HistoryResult<OffsetSample> samples(HistoryQuery query) throws TidemarkException {
         return read(
                 after -> request(query, true, after),
-                response -> HistoryPage.samples(response, query.group),
+                response -> HistoryResponse.samples(response, query.group),
                 List::addAll,
                 query.limit);
     }
@@ -111,7 +111,7 @@ public final class History {
                         RequestCode.READ_AS_OF,
                         new AsOfRequestHeader(group, timeMillis, revision, after, topic).toFields()),
                 response -> {
-                    return HistoryPage.samples(response, group);
+                    return HistoryResponse.samples(response, group);
                 },
                 List::addAll,
                 Integer.MAX_VALUE);
@@ -129,9 +129,9 @@ public final class History {
                 after -> Request.read(
                         RequestCode.READ_OPERATION, new OperationRequestHeader(revision, after).toFields()),
                 response -> response.is(ErrorKind.NOT_FOUND)
-                        ? new HistoryPage<>(List.of(), 0, 0, !response.hasHistoryGap(), "")
-                        : HistoryPage.events(response, ""),
-                HistoryPage::appendEvents,
+                        ? new HistoryResponse<>(List.of(), 0, 0, !response.hasHistoryGap(), "")
+                        : HistoryResponse.events(response, ""),
+                HistoryResponse::appendEvents,
                 Integer.MAX_VALUE);
         List<HistoryEvent> events = found.items().stream()
                 .sorted(Comparator.comparingLong(HistoryEvent::revision))
@@ -181,11 +181,11 @@ public final class History {
     /** Reads past the limit, because only a further item shows that the last one is whole and that more exist. */
     private <T> HistoryResult<T> read(
             Function<String, Request> requestAfter,
-            NodeResponse.Reader<HistoryPage<T>> reader,
+            NodeResponse.Reader<HistoryResponse<T>> reader,
             BiConsumer<List<T>, List<T>> append,
             int limit)
             throws TidemarkException {
-        HistoryPage<T> page = admission.await(calls.single(1, requestAfter.apply(""), reader));
+        HistoryResponse<T> page = admission.await(calls.single(1, requestAfter.apply(""), reader));
         long revision = page.revision();
         long knownSinceMillis = page.knownSinceMillis();
         boolean complete = page.complete();

@@ -175,7 +175,7 @@ final class Request {
 
     private static CommitOffsetsBody.Builder batch(List<Position> positions) {
         CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
-        RowNames names = RowNames.NONE;
+        NamedRow names = NamedRow.NONE;
         for (Position position : positions) {
             names = names.next(position.key().row());
             batch.add(
@@ -212,7 +212,7 @@ final class Request {
     static Request query(List<PositionKey> keys, Consistency consistency, boolean takeOver, boolean times)
             throws InvalidRequestException {
         QueryOffsetsBody.Builder batch = QueryOffsetsBody.builder();
-        RowNames names = RowNames.NONE;
+        NamedRow names = NamedRow.NONE;
         for (PositionKey key : keys) {
             names = names.next(key.row());
             batch.add(names.broker(), names.topic(), names.group(), key.queueId());

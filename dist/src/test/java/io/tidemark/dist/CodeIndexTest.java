@@ -17,7 +17,7 @@ import io.tidemark.advice.BrokerState;
 import io.tidemark.advice.Skip;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.history.HistoryStatus;
-import io.tidemark.server.verdict.Takeover;
+import io.tidemark.server.verdict.TakeoverNote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,7 +101,7 @@ class CodeIndexTest {
         lists.put("Ways to lose messages", losses());
         lists.put("States of skipped messages", codes(Skip.State.values(), Enum::name));
         lists.put("Events of a broker", events(plugin));
-        lists.put("Outcomes of a failover", new TreeSet<>(Takeover.OUTCOMES));
+        lists.put("Outcomes of a failover", new TreeSet<>(TakeoverNote.OUTCOMES));
         lists.put("Plug-in states", codes(Status.State.values(), Enum::name));
         lists.put("Connection failures", codes(Diagnosis.values(), diagnosis -> diagnosis.cause));
         lists.put("Group statuses", codes(GroupStatus.values(), Enum::name));

@@ -3,11 +3,11 @@ package io.tidemark.history;
 /**
  * Selects the history of a group, of all groups or of a broker between two times, both inclusive.
  *
- * @param group a group, or {@link History#ALL_GROUPS} in a range of events
+ * @param group a group, or {@link OffsetHistory#ALL_GROUPS} in a range of events
  * @param topic a topic, or "" for all
  * @param sinceMillis 0 for as far back as history is known
  * @param untilMillis {@link Long#MAX_VALUE} for the present
- * @param subject the only {@linkplain HistoryEvent#subject subject} of events to include, or "" for all
+ * @param subject the only {@linkplain RecordedEvent#subject subject} of events to include, or "" for all
  */
 public record HistoryRange(
         String group, String topic, long sinceMillis, long untilMillis, String subject, EventFilter filter) {
@@ -19,7 +19,7 @@ public record HistoryRange(
 
     /** Selects a broker's claims and notices. History lists them under the empty group, because they have no positions. */
     public static HistoryRange ofBroker(String broker, long sinceMillis, long untilMillis) {
-        return new HistoryRange("", "", sinceMillis, untilMillis, HistoryEvent.subjectOf(broker), EventFilter.NONE);
+        return new HistoryRange("", "", sinceMillis, untilMillis, RecordedEvent.subjectOf(broker), EventFilter.NONE);
     }
 
     /** Selects all that is known of a group. */

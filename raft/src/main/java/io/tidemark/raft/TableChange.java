@@ -27,7 +27,7 @@ import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.RowSelection;
@@ -159,12 +159,12 @@ public final class TableChange {
      * @throws IllegalArgumentException if the name, the kind or the text is invalid
      */
     public static TableChange note(String broker, String kind, String text) {
-        return of(new NoteBroker(broker, new Notice(kind, text, 0)));
+        return of(new NoteBroker(broker, new StoredNotice(kind, text, 0)));
     }
 
     /** Like {@link #note}, but leaves the claim unchanged. With an author, the note is an event of the history. */
     public static TableChange informationalNote(String broker, String kind, String text) {
-        return of(new NoteBroker(broker, new Notice(kind, text, 0), true));
+        return of(new NoteBroker(broker, new StoredNotice(kind, text, 0), true));
     }
 
     /** Writes a broker's positions on behalf of its master. Can fail with {@link FailureKind#FENCED}. */

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The brokers' copy of a consumer's offsets, with their {@linkplain BrokerOffsets#baseline baselines}. It is written
+ * The brokers' copy of a consumer's offsets, with their {@linkplain OffsetsAtBrokers#baseline baselines}. It is written
  * oneway, and a failure is only logged. A baseline never precedes the copy of its offset, or the older copy would look
  * like a reset. Thread-safe.
  */
@@ -21,10 +21,10 @@ final class BrokerCopy {
 
     private static final Logger LOG = LoggerFactory.getLogger(TidemarkOffsetStore.class);
 
-    private record Copied(long offset, BrokerOffsets target) {}
+    private record Copied(long offset, OffsetsAtBrokers target) {}
 
     private final String group;
-    private final Supplier<Optional<BrokerOffsets>> brokers;
+    private final Supplier<Optional<OffsetsAtBrokers>> brokers;
 
     /** Sends the baseline after an acknowledgement, whose thread must not wait for a connection. */
     private final Executor background;
@@ -38,7 +38,7 @@ final class BrokerCopy {
     /** The queues that have a task in {@link #background}, so that each has at most one. */
     private final Set<MessageQueue> scheduled = ConcurrentHashMap.newKeySet();
 
-    BrokerCopy(String group, Supplier<Optional<BrokerOffsets>> brokers, Executor background) {
+    BrokerCopy(String group, Supplier<Optional<OffsetsAtBrokers>> brokers, Executor background) {
         this.group = group;
         this.brokers = brokers;
         this.background = background;
@@ -85,7 +85,7 @@ final class BrokerCopy {
         }
     }
 
-    private void write(BrokerOffsets target, Map<MessageQueue, Long> offsets) {
+    private void write(OffsetsAtBrokers target, Map<MessageQueue, Long> offsets) {
         Set<String> failed = new HashSet<>();
         for (Map.Entry<MessageQueue, Long> entry : offsets.entrySet()) {
             String broker = entry.getKey().getBrokerName();
@@ -115,7 +115,7 @@ final class BrokerCopy {
     }
 
     /** Holds the lock, so that an older baseline is never sent after a newer one. */
-    private synchronized void writeBaseline(BrokerOffsets target, MessageQueue mq)
+    private synchronized void writeBaseline(OffsetsAtBrokers target, MessageQueue mq)
             throws MQClientException, InterruptedException {
         Long baseline = baselines.get(mq);
         if (baseline != null) {

@@ -53,7 +53,7 @@ final class BrokerLookup {
      *
      * @throws UnknownConsumerException if neither is certain
      */
-    Optional<BrokerOffsets> brokersOf(OffsetStore store) {
+    Optional<OffsetsAtBrokers> brokersOf(OffsetStore store) {
         List<MQClientInstance> wrapping = new ArrayList<>();
         for (Object value : table(MQClientManager.getInstance(), "factoryTable").values()) {
             MQClientInstance instance = (MQClientInstance) value;

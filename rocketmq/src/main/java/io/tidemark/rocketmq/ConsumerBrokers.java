@@ -35,7 +35,7 @@ import org.apache.rocketmq.remoting.protocol.heartbeat.SubscriptionData;
  * The brokers as a consumer reaches them: with its routes, connections, TLS settings and credentials. Must not link to
  * RocketMQ's protocol classes, which 5.1 moved to another package; their constants are inlined.
  */
-record ConsumerBrokers(MQClientInstance instance, String group) implements BrokerOffsets {
+record ConsumerBrokers(MQClientInstance instance, String group) implements OffsetsAtBrokers {
 
     /**
      * Added to a queue's id to name the entry of its baseline. No topic has that many queues, so RocketMQ's tools ignore

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The two offsets alone cannot show that: a reset to 40 and a stale copy of 40 are the same number. Nor can the
  * broker's start time, because a broker may restart after a reset, and a promoted slave has not restarted. So the store
- * keeps a {@linkplain BrokerOffsets#baseline baseline} in the same row of the broker's table. A stale copy has a stale
+ * keeps a {@linkplain OffsetsAtBrokers#baseline baseline} in the same row of the broker's table. A stale copy has a stale
  * baseline, but a reset or a commit that Tidemark missed leaves the baseline equal to Tidemark's offset.
  */
 final class NewerOffset {
@@ -25,12 +25,12 @@ final class NewerOffset {
     private static final Logger LOG = LoggerFactory.getLogger(TidemarkOffsetStore.class);
 
     private final ClusterOffsets cluster;
-    private final BrokerOffsets broker;
+    private final OffsetsAtBrokers broker;
     private final MessageQueue mq;
     private final PositionKey key;
     private final StoredOffset stored;
 
-    NewerOffset(ClusterOffsets cluster, BrokerOffsets broker, MessageQueue mq, PositionKey key, StoredOffset stored) {
+    NewerOffset(ClusterOffsets cluster, OffsetsAtBrokers broker, MessageQueue mq, PositionKey key, StoredOffset stored) {
         this.cluster = cluster;
         this.broker = broker;
         this.mq = mq;

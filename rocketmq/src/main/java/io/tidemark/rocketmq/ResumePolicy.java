@@ -37,7 +37,7 @@ final class ResumePolicy {
 
     private final String group;
     private final ClusterOffsets cluster;
-    private final Supplier<Optional<BrokerOffsets>> brokers;
+    private final Supplier<Optional<OffsetsAtBrokers>> brokers;
 
     /** For each queue without an offset whose consumer starts at the end: the end when Tidemark first could not be read. */
     private final Map<MessageQueue, Long> firstEnds = new ConcurrentHashMap<>();
@@ -60,7 +60,7 @@ final class ResumePolicy {
     /** The time spent in failed reads since the last successful one. RocketMQ's own store would be that much further. */
     private final AtomicLong waitedMillis = new AtomicLong();
 
-    ResumePolicy(String group, ClusterOffsets cluster, Supplier<Optional<BrokerOffsets>> brokers) {
+    ResumePolicy(String group, ClusterOffsets cluster, Supplier<Optional<OffsetsAtBrokers>> brokers) {
         this.group = group;
         this.cluster = cluster;
         this.brokers = brokers;
@@ -78,7 +78,7 @@ final class ResumePolicy {
      * @throws MQClientException if the broker cannot be reached
      */
     ResumePoint choose(MessageQueue mq, PositionKey key) throws TidemarkException, MQClientException {
-        BrokerOffsets broker;
+        OffsetsAtBrokers broker;
         try {
             broker = brokers.get().orElse(null);
         } catch (BrokerLookup.UnknownConsumerException e) {
@@ -108,7 +108,7 @@ final class ResumePolicy {
     }
 
     /** Records where RocketMQ's own store would start now, in case Tidemark cannot be read. */
-    private ResumePoint chooseRecordingEnd(BrokerOffsets broker, MessageQueue mq, PositionKey key)
+    private ResumePoint chooseRecordingEnd(OffsetsAtBrokers broker, MessageQueue mq, PositionKey key)
             throws TidemarkException, MQClientException {
         long end = endOrNone(broker, mq);
         if (end == NONE) {
@@ -138,7 +138,7 @@ final class ResumePolicy {
     }
 
     /** Returns where a queue ended before the consumer waited for Tidemark. */
-    private long endBeforeWait(BrokerOffsets broker, MessageQueue mq, long end) {
+    private long endBeforeWait(OffsetsAtBrokers broker, MessageQueue mq, long end) {
         long sinceMillis = System.currentTimeMillis() - waitedMillis.get();
         try {
             // RocketMQ 4 would find the last message of an idle queue.
@@ -151,7 +151,7 @@ final class ResumePolicy {
         }
     }
 
-    private ResumePoint choose(BrokerOffsets broker, MessageQueue mq, PositionKey key, long copy)
+    private ResumePoint choose(OffsetsAtBrokers broker, MessageQueue mq, PositionKey key, long copy)
             throws TidemarkException, MQClientException {
         TidemarkException recent = outage;
         if (copy != NONE && recent != null && outageUntilNanos - System.nanoTime() > 0) {
@@ -221,7 +221,7 @@ final class ResumePolicy {
         return point.needsCommit() ? point : new ResumePoint(point.offset(), Origin.ADOPTED);
     }
 
-    private ResumePoint substitute(BrokerOffsets broker, MessageQueue mq, long copy, TidemarkException cause)
+    private ResumePoint substitute(OffsetsAtBrokers broker, MessageQueue mq, long copy, TidemarkException cause)
             throws MQClientException {
         long offset = withinQueue(broker, mq, uncommittedResets.getOrDefault(mq, copy));
         LOG.warn(
@@ -236,7 +236,7 @@ final class ResumePolicy {
 
     /** Returns where to resume instead of at Tidemark's offset, or null if the queue shows no sign of a rewrite. */
     private @Nullable ResumePoint correction(
-            BrokerOffsets broker, MessageQueue mq, Position position, Instant lastMove, long copy, long end)
+            OffsetsAtBrokers broker, MessageQueue mq, Position position, Instant lastMove, long copy, long end)
             throws TidemarkException, MQClientException {
         long stored = position.offset();
         RewriteCheck check = new RewriteCheck(broker, mq, lastMove);
@@ -275,19 +275,19 @@ final class ResumePolicy {
     }
 
     /** Returns whether an operator chose the offset for this queue, and not for one that was deleted since. */
-    private boolean wasSetAfterFirstMessage(BrokerOffsets broker, MessageQueue mq, Position position, Instant lastMove)
+    private boolean wasSetAfterFirstMessage(OffsetsAtBrokers broker, MessageQueue mq, Position position, Instant lastMove)
             throws TidemarkException, MQClientException {
         Optional<Instant> set = cluster.operatorsMove(position, lastMove);
         return set.isPresent() && broker.firstStoreMillis(mq) <= set.get().toEpochMilli();
     }
 
     /** Never returns the end in place of the broker's offset: the messages before it may have been written after a loss. */
-    private static long copyOrStart(BrokerOffsets broker, MessageQueue mq, long copy, long end)
+    private static long copyOrStart(OffsetsAtBrokers broker, MessageQueue mq, long copy, long end)
             throws MQClientException {
         return copy != NONE && copy <= end ? copy : broker.start(mq);
     }
 
-    private ResumePoint withoutStoredOffset(BrokerOffsets broker, MessageQueue mq, long copy) throws MQClientException {
+    private ResumePoint withoutStoredOffset(OffsetsAtBrokers broker, MessageQueue mq, long copy) throws MQClientException {
         if (copy != NONE) {
             return new ResumePoint(withinQueue(broker, mq, copy), Origin.ADOPTED);
         }
@@ -297,7 +297,7 @@ final class ResumePolicy {
                 : new ResumePoint(withinQueue(broker, mq, firstEnd), Origin.CORRECTED);
     }
 
-    private ResumePoint checked(BrokerOffsets broker, MessageQueue mq, long stored, long copy, long end)
+    private ResumePoint checked(OffsetsAtBrokers broker, MessageQueue mq, long stored, long copy, long end)
             throws MQClientException {
         if (end != NONE && stored > end) {
             long resumed = copyOrStart(broker, mq, copy, end);
@@ -311,7 +311,7 @@ final class ResumePolicy {
     }
 
     /** Returns the broker's offset, or the queue's start if that offset is beyond the end. */
-    private long withinQueue(BrokerOffsets broker, MessageQueue mq, long copy) throws MQClientException {
+    private long withinQueue(OffsetsAtBrokers broker, MessageQueue mq, long copy) throws MQClientException {
         long end = endOrNone(broker, mq);
         if (end == NONE || copy <= end) {
             return copy;
@@ -322,7 +322,7 @@ final class ResumePolicy {
     }
 
     /** Tolerates a missing master, because consumers can still read from a slave. */
-    private long endOrNone(BrokerOffsets broker, MessageQueue mq) {
+    private long endOrNone(OffsetsAtBrokers broker, MessageQueue mq) {
         try {
             return broker.end(mq);
         } catch (MQClientException e) {

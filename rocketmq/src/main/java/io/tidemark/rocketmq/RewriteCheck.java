@@ -35,7 +35,7 @@ final class RewriteCheck {
         REDIRECTED
     }
 
-    private final BrokerOffsets broker;
+    private final OffsetsAtBrokers broker;
     private final MessageQueue mq;
 
     /** The commit was made between these two times, by the broker's clock. */
@@ -43,7 +43,7 @@ final class RewriteCheck {
 
     private final long latestMillis;
 
-    RewriteCheck(BrokerOffsets broker, MessageQueue mq, Instant lastMove) {
+    RewriteCheck(OffsetsAtBrokers broker, MessageQueue mq, Instant lastMove) {
         this.broker = broker;
         this.mq = mq;
         this.earliestMillis = lastMove.toEpochMilli() - SKEW_MILLIS;

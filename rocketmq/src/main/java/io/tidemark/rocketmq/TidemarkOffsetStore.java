@@ -190,13 +190,13 @@ public final class TidemarkOffsetStore implements OffsetStore {
             Duration shutdownWait,
             Duration lateness,
             BooleanSupplier shuttingDown,
-            Function<OffsetStore, Optional<BrokerOffsets>> brokerLookup,
+            Function<OffsetStore, Optional<OffsetsAtBrokers>> brokerLookup,
             Executor background) {
         this.group = RowKey.requireGroup(group);
         this.shuttingDown = shuttingDown;
         this.inFlight = new CommitsInFlight(HANDOVER_WAIT);
         this.consumers = new BrokerLookup(group);
-        Supplier<Optional<BrokerOffsets>> brokers = () -> brokerLookup.apply(this);
+        Supplier<Optional<OffsetsAtBrokers>> brokers = () -> brokerLookup.apply(this);
         this.resumePolicy = new ResumePolicy(group, cluster, brokers);
         this.brokerCopy = new BrokerCopy(group, brokers, background);
         this.commits = new QueueCommits(group, cluster, offsets, inFlight, this::acknowledged, lateness);

@@ -18,7 +18,7 @@ final class BrokerRequests {
         consumer.setNamesrvAddr(arguments[0]);
         consumer.start();
         try {
-            BrokerOffsets brokers = new BrokerLookup(topic)
+            OffsetsAtBrokers brokers = new BrokerLookup(topic)
                     .brokersOf(consumer.getDefaultMQPullConsumerImpl().getOffsetStore())
                     .orElseThrow();
             MessageQueue queue = new MessageQueue(topic, RocketMqCluster.BROKER, 0);

@@ -14,7 +14,7 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.message.MessageQueue;
 
 /** Brokers whose state the test sets. Every queue has the same bounds. Owned by the test's thread. */
-final class ScriptedBrokers implements BrokerOffsets {
+final class ScriptedBrokers implements OffsetsAtBrokers {
 
     final Map<MessageQueue, Long> offsets = new HashMap<>();
     final Map<MessageQueue, Long> baselines = new HashMap<>();

@@ -1,10 +1,10 @@
 package io.tidemark.server;
 
-import io.tidemark.table.stopped.ClusterFounder;
-import io.tidemark.table.stopped.Founding;
-import io.tidemark.raft.BackupFounding;
+import io.tidemark.table.stopped.OfflineBootstrapper;
+import io.tidemark.table.stopped.OfflineBootstrap;
+import io.tidemark.raft.BackupBootstrap;
 import io.tidemark.raft.StoreSettings;
-import io.tidemark.raft.SurvivorFounding;
+import io.tidemark.raft.SurvivorBootstrap;
 import io.tidemark.server.settings.ServerSettings;
 import io.tidemark.server.settings.SettingsException;
 import java.io.IOException;
@@ -16,16 +16,16 @@ import java.util.Optional;
  * Bootstraps a cluster on the node that a settings file and the environment describe. The command line loads this class with
  * {@link java.util.ServiceLoader}.
  */
-public final class NodeFounder implements ClusterFounder {
+public final class NodeFounder implements OfflineBootstrapper {
 
     @Override
-    public Founding withBackup(String settings, String backup, boolean execute) throws IOException {
-        return BackupFounding.prepare(load(settings), Path.of(backup), execute);
+    public OfflineBootstrap withBackup(String settings, String backup, boolean execute) throws IOException {
+        return BackupBootstrap.prepare(load(settings), Path.of(backup), execute);
     }
 
     @Override
-    public Founding withRemains(String settings, boolean execute) throws IOException {
-        return SurvivorFounding.prepare(load(settings), execute);
+    public OfflineBootstrap withRemains(String settings, boolean execute) throws IOException {
+        return SurvivorBootstrap.prepare(load(settings), execute);
     }
 
     private static StoreSettings load(String settings) throws IOException {

@@ -15,7 +15,7 @@ import io.tidemark.server.http.HttpListener;
 import io.tidemark.server.http.HttpResource;
 import io.tidemark.server.http.NodeHealth;
 import io.tidemark.server.http.PageResources;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.metrics.NodeMetrics;
 import io.tidemark.server.remoting.ListenException;
 import io.tidemark.server.remoting.RemotingListener;
@@ -127,7 +127,7 @@ final class NodeProcess {
         NodeHealth health = new NodeHealth(store);
         try (LogFileWatch logFiles = new LogFileWatch(troubles);
                 LogWriter logWriter = new LogWriter();
-                Lag lag = new Lag(store, settings.meteredGroups());
+                NodeLag lag = new NodeLag(store, settings.meteredGroups());
                 NodeMetrics metrics = new NodeMetrics(settings.slowCommit());
                 RemotingListener listener = RemotingListener.start(
                         settings.listen(),

@@ -28,7 +28,7 @@ import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.TableListener;
 import io.tidemark.raft.Watch;
-import io.tidemark.history.History;
+import io.tidemark.history.OffsetHistory;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.request.NodeStore;
 import java.time.Duration;
@@ -67,7 +67,7 @@ final class StartingStore implements NodeStore {
     /** Serves commits, changes and linearizable reads. */
     private volatile OffsetStore trusted;
 
-    private volatile History history = new UnavailableHistory(() -> STARTING);
+    private volatile OffsetHistory history = new UnavailableHistory(() -> STARTING);
 
     /**
      * @param troubles the node's warnings, which say what it is waiting for
@@ -93,7 +93,7 @@ final class StartingStore implements NodeStore {
     }
 
     /** Delegates all requests from now on, because the settings match the stored data. */
-    void checked(History opened) {
+    void checked(OffsetHistory opened) {
         history = opened;
         trusted = current;
     }
@@ -198,7 +198,7 @@ final class StartingStore implements NodeStore {
     }
 
     @Override
-    public History history() {
+    public OffsetHistory history() {
         return history;
     }
 

@@ -4,7 +4,7 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.StoreSettings;
-import io.tidemark.history.History;
+import io.tidemark.history.OffsetHistory;
 import io.tidemark.server.request.NodeStore;
 import io.tidemark.server.settings.ServerSettings;
 import java.util.Optional;
@@ -33,7 +33,7 @@ interface StoreFactory {
      * @param peers the channels to the other members
      * @param close transfers leadership, writes a snapshot and unlocks the directory; blocks until that is done
      */
-    record OpenStore(OffsetStore store, History history, Optional<PeerMessages> peers, Runnable close) {
+    record OpenStore(OffsetStore store, OffsetHistory history, Optional<PeerMessages> peers, Runnable close) {
 
         /** Creates a store that has no Raft port. */
         OpenStore(NodeStore store, Runnable close) {

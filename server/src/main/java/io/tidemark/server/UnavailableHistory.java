@@ -4,8 +4,8 @@ import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.history.AsOf;
 import io.tidemark.history.ExportPart;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.HistorySample;
@@ -14,10 +14,10 @@ import io.tidemark.history.KnownOffset;
 import java.util.function.Supplier;
 
 /** Stands in for the history while the node starts, and rejects every read. */
-record UnavailableHistory(Supplier<StoreFailure> why) implements History {
+record UnavailableHistory(Supplier<StoreFailure> why) implements OffsetHistory {
 
     @Override
-    public void events(HistoryRange range, String cursor, int max, ReadListener<HistoryPage<HistoryEvent>> listener) {
+    public void events(HistoryRange range, String cursor, int max, ReadListener<HistoryPage<RecordedEvent>> listener) {
         listener.failed(why.get());
     }
 
@@ -43,7 +43,7 @@ record UnavailableHistory(Supplier<StoreFailure> why) implements History {
     }
 
     @Override
-    public void operation(long revision, String cursor, int max, ReadListener<HistoryPage<HistoryEvent>> listener) {
+    public void operation(long revision, String cursor, int max, ReadListener<HistoryPage<RecordedEvent>> listener) {
         listener.failed(why.get());
     }
 

@@ -31,7 +31,7 @@ class ArchitectureTest {
             belongToAnyOf(ClientLimit.class, RateLimitedLog.class, RequestObserver.class);
 
     private static final String RAFT_ENTRY_POINTS =
-            "io\\.tidemark\\.raft\\.(ReplicatedOffsetStore|StoreAssembly|BackupFounding|SurvivorFounding)(\\$.*)?";
+            "io\\.tidemark\\.raft\\.(ReplicatedOffsetStore|StoreAssembly|BackupBootstrap|SurvivorBootstrap)(\\$.*)?";
 
     @ArchTest
     static final ArchRule coreIsPure = classes()

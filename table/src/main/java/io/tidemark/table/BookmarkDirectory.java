@@ -37,7 +37,7 @@ final class BookmarkDirectory {
     }
 
     /** Returns all bookmarks, ordered by name. */
-    List<Bookmark> list() {
+    List<StoredBookmark> list() {
         return byName.values().stream().map(BookmarkedRows::bookmark).toList();
     }
 

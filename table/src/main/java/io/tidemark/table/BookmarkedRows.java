@@ -12,13 +12,13 @@ final class BookmarkedRows {
     /** Estimated size of a segment that holds few rows. */
     private static final int SEGMENT_HEAP_BYTES = 96;
 
-    private final Bookmark bookmark;
+    private final StoredBookmark bookmark;
     private final Segment[] segments;
     private final long hash;
     private final long heapBytes;
 
     /** Freezes {@code rows}, which must be the bookmark's rows. */
-    BookmarkedRows(Bookmark bookmark, RowDirectory rows) {
+    BookmarkedRows(StoredBookmark bookmark, RowDirectory rows) {
         this.bookmark = bookmark;
         this.segments = rows.freeze().segments();
         this.hash = TableHash.bookmarkHash(bookmark, rows.held() == 0 ? rows.hash() : hashRows());
@@ -28,7 +28,7 @@ final class BookmarkedRows {
                 + SEGMENT_HEAP_BYTES * Math.min(segments.length, bookmark.positions());
     }
 
-    Bookmark bookmark() {
+    StoredBookmark bookmark() {
         return bookmark;
     }
 

@@ -29,7 +29,7 @@ public record Claim(
         int unseenChanges,
         long overflow,
         String lineage,
-        @Nullable Notice notice,
+        @Nullable StoredNotice notice,
         boolean observing) {
 
     /** Maximum length of {@link #lineage}, in characters. */

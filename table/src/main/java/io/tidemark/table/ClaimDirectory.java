@@ -231,7 +231,7 @@ final class ClaimDirectory implements ClaimView {
     }
 
     /** Replaces the notice of a broker's claim, which must exist. */
-    void note(String broker, Notice notice) {
+    void note(String broker, StoredNotice notice) {
         Slot slot = Objects.requireNonNull(slots.get(broker), broker);
         update(slot, slot.claim.overflow(), notice);
     }
@@ -314,7 +314,7 @@ final class ClaimDirectory implements ClaimView {
     }
 
     /** Publishes a slot's claim with these values and the current number of unseen changes. */
-    private void update(Slot slot, long overflow, @Nullable Notice notice) {
+    private void update(Slot slot, long overflow, @Nullable StoredNotice notice) {
         Claim claim = slot.claim;
         publish(
                 slot,
@@ -339,7 +339,7 @@ final class ClaimDirectory implements ClaimView {
         slot.unseenCount = slot.unseen.size();
         slot.claim = claim;
         slot.hash = TableHash.claimHash(claim) + slot.unseen.hash();
-        Notice notice = claim.notice();
+        StoredNotice notice = claim.notice();
         slot.heapBytes = slot.unseen.heapBytes()
                 + CLAIM_HEAP_BYTES
                 + claim.broker().length()

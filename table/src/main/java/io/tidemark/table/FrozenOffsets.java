@@ -41,7 +41,7 @@ public interface FrozenOffsets {
     }
 
     /** Returns all bookmarks, ordered by name. */
-    default List<Bookmark> bookmarks() {
+    default List<StoredBookmark> bookmarks() {
         return List.of();
     }
 

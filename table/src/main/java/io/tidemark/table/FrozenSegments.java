@@ -69,7 +69,7 @@ final class FrozenSegments implements FrozenOffsets {
     }
 
     @Override
-    public List<Bookmark> bookmarks() {
+    public List<StoredBookmark> bookmarks() {
         return bookmarks.list();
     }
 

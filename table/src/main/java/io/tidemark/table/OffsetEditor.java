@@ -56,7 +56,7 @@ public interface OffsetEditor extends ClaimView {
     void removeClaim(String broker);
 
     /** Replaces the notice of a broker's claim. Does nothing if the broker has no claim. */
-    void putNotice(String broker, Notice notice);
+    void putNotice(String broker, StoredNotice notice);
 
     /** Applies a write that the broker's claim permits. Positions and rows with an unseen change stay unchanged. */
     void write(BrokerWrite write, long timeMillis);
@@ -64,7 +64,7 @@ public interface OffsetEditor extends ClaimView {
     /** Creates positions and moves them forward. Ignores smaller offsets, held positions and the replace flag. */
     void advance(BrokerRows rows);
 
-    /** Creates or replaces a {@link Bookmark} of a group's current positions, or of all positions if the group is "". */
+    /** Creates or replaces a {@link StoredBookmark} of a group's current positions, or of all positions if the group is "". */
     void putBookmark(String name, String group, String account, String reason);
 
     /** Removes a bookmark, if it exists. */

@@ -361,7 +361,7 @@ public final class OffsetTable {
          * @param rows the bookmark's positions; this builder cannot be used afterwards
          * @throws IllegalArgumentException if the name is taken, or the number of positions differs
          */
-        public void bookmark(Bookmark bookmark, Builder rows) {
+        public void bookmark(StoredBookmark bookmark, Builder rows) {
             RowDirectory bookmarked = rows.requireUnbuilt();
             requireUnbuilt();
             if (table.bookmark(bookmark.name()) != null) {

@@ -67,11 +67,11 @@ public interface OffsetView extends ClaimView {
     BrokerChanges changes(String broker, long since);
 
     /** Returns all bookmarks, ordered by name. */
-    List<Bookmark> bookmarks();
+    List<StoredBookmark> bookmarks();
 
     /** Returns the bookmark with this name, or null. */
     @Nullable
-    Bookmark bookmark(String name);
+    StoredBookmark bookmark(String name);
 
     /** Returns the claim of a group with this scope, or null. */
     @Nullable

@@ -38,7 +38,7 @@ final class TableContent implements OffsetView {
         return resets;
     }
 
-    void addBookmark(Bookmark bookmark, RowDirectory bookmarked) {
+    void addBookmark(StoredBookmark bookmark, RowDirectory bookmarked) {
         // A table with a bookmark can be saved only at this level.
         rows.raiseFormatLevel(FormatLevel.HISTORY);
         bookmarks = bookmarks.with(new BookmarkedRows(bookmark, bookmarked));
@@ -160,12 +160,12 @@ final class TableContent implements OffsetView {
     }
 
     @Override
-    public List<Bookmark> bookmarks() {
+    public List<StoredBookmark> bookmarks() {
         return bookmarks.list();
     }
 
     @Override
-    public @Nullable Bookmark bookmark(String name) {
+    public @Nullable StoredBookmark bookmark(String name) {
         BookmarkedRows found = bookmarks.find(name);
         return found == null ? null : found.bookmark();
     }

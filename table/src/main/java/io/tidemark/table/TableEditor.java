@@ -126,7 +126,7 @@ final class TableEditor implements OffsetEditor {
     }
 
     @Override
-    public void putNotice(String broker, Notice notice) {
+    public void putNotice(String broker, StoredNotice notice) {
         if (claims.claim(broker) != null) {
             rows.raiseFormatLevel(FormatLevel.LINEAGE);
             claims.note(broker, notice);
@@ -203,7 +203,7 @@ final class TableEditor implements OffsetEditor {
         RowDirectory bookmarked =
                 group.isEmpty() ? rows : rows.share(new RowSelection("", group, RowSelection.ANY_BROKER));
         table.addBookmark(
-                new Bookmark(name, group, revision, tableMillis, account, reason, bookmarked.positions()), bookmarked);
+                new StoredBookmark(name, group, revision, tableMillis, account, reason, bookmarked.positions()), bookmarked);
     }
 
     @Override

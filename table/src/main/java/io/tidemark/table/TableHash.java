@@ -101,7 +101,7 @@ public final class TableHash {
         if (!claim.lineage().isEmpty()) {
             hash = extend(hash, rowHash(claim.lineage()));
         }
-        Notice notice = claim.notice();
+        StoredNotice notice = claim.notice();
         if (notice != null) {
             hash = extend(hash, rowHash(notice.kind()), rowHash(notice.text()), notice.timeMillis());
         }
@@ -122,7 +122,7 @@ public final class TableHash {
     }
 
     /** Returns a bookmark's contribution to the table hash, given the sum of the hashes of its positions. */
-    public static long bookmarkHash(Bookmark bookmark, long positionsHash) {
+    public static long bookmarkHash(StoredBookmark bookmark, long positionsHash) {
         return chain(
                 bookmark.name(),
                 rowHash(bookmark.group()),

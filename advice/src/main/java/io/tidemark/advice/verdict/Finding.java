@@ -2,7 +2,7 @@ package io.tidemark.advice.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.advice.spelling.ShellWord;
 
@@ -97,7 +97,7 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
                 "Check whether its process is paused, or a firewall blocks its connections to Tidemark's nodes.");
     }
 
-    static Finding rejectedSlave(String slave, Rejection rejection) {
+    static Finding rejectedSlave(String slave, RejectedClient rejection) {
         return silent(slave, rejection.cause(), rejection.remedy());
     }
 
@@ -139,7 +139,7 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
     }
 
     /** Returns this finding with the rejection that explains it. */
-    Finding because(Rejection rejection) {
+    Finding because(RejectedClient rejection) {
         return new Finding(verdict, kind, cause + " " + rejection.cause(), rejection.remedy());
     }
 

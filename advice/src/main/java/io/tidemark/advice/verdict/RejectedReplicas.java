@@ -1,6 +1,6 @@
 package io.tidemark.advice.verdict;
 
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.MemberReport.Peer;
 import io.tidemark.advice.verdict.Verdicts.Heard;
 import java.util.Comparator;
@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Matches the clients that a node rejects with the replicas of one broker that do not report. */
-record RejectedReplicas(String broker, List<Heard> reports, List<Rejection> rejections) {
+record RejectedReplicas(String broker, List<Heard> reports, List<RejectedClient> rejections) {
     /** Returns a rejection from the replica's host, or else one for this broker from an address that no replica is known by. */
-    Optional<Rejection> of(String replica) {
+    Optional<RejectedClient> of(String replica) {
         return rejections.stream()
                 .filter(each -> (each.broker().isEmpty() || namesBroker(each)) && isFrom(each, replica))
                 .max(Comparator.comparing(this::namesBroker))
@@ -34,7 +34,7 @@ record RejectedReplicas(String broker, List<Heard> reports, List<Rejection> reje
                 .orElse(finding);
     }
 
-    private boolean namesBroker(Rejection rejection) {
+    private boolean namesBroker(RejectedClient rejection) {
         return rejection.broker().equals(broker);
     }
 
@@ -45,7 +45,7 @@ record RejectedReplicas(String broker, List<Heard> reports, List<Rejection> reje
                         Stream.of(report.address()), report.peers().stream().map(Peer::link)));
     }
 
-    private static boolean isFrom(Rejection rejection, String hostAndPort) {
+    private static boolean isFrom(RejectedClient rejection, String hostAndPort) {
         return hostAndPort.replaceAll("^\\[|]?:[0-9]+$", "").equals(rejection.address());
     }
 }

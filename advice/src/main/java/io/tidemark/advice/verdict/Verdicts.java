@@ -2,7 +2,7 @@ package io.tidemark.advice.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.BrokerVerdict.Member;
 import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
@@ -71,7 +71,7 @@ public final class Verdicts {
         }
     }
 
-    private Verdicts(String broker, List<Heard> reports, List<Rejection> rejections, Finding unclaimed) {
+    private Verdicts(String broker, List<Heard> reports, List<RejectedClient> rejections, Finding unclaimed) {
         this.rejected = new RejectedReplicas(broker, reports, rejections);
         this.unclaimed = rejected.explain(unclaimed);
         this.broker = broker;
@@ -93,7 +93,7 @@ public final class Verdicts {
 
     /** As above, and explains a missing report with the clients that the node rejects. */
     public static BrokerVerdict of(
-            String broker, @Nullable Claim claim, List<Heard> reports, List<Rejection> rejections, boolean settled) {
+            String broker, @Nullable Claim claim, List<Heard> reports, List<RejectedClient> rejections, boolean settled) {
         return new Verdicts(broker, reports, rejections, Finding.NO_CLAIM).combine(claim, settled);
     }
 
@@ -107,7 +107,7 @@ public final class Verdicts {
     }
 
     /** As above, and explains the missing reports with the clients that the node rejects. */
-    public static BrokerVerdict notCovered(String broker, boolean inPilot, List<Rejection> rejections) {
+    public static BrokerVerdict notCovered(String broker, boolean inPilot, List<RejectedClient> rejections) {
         Finding finding = new RejectedReplicas(broker, List.of(), rejections).explain(Finding.notCovered(broker));
         return new BrokerVerdict(
                 broker,

@@ -2,7 +2,7 @@ package io.tidemark.advice.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -117,15 +117,15 @@ class VerdictsTest {
 
     @Test
     void aRejectionExplainsOnlyTheReplicaThatItFits() {
-        assertThat(remedies(new Rejection("s", "b", "", "Mine."))).containsExactly(true, false);
-        assertThat(remedies(new Rejection("t", "", "", "Mine."))).containsExactly(false, true);
-        assertThat(remedies(new Rejection("s", "other", "", "Mine."))).containsExactly(false, false);
-        assertThat(remedies(new Rejection("nat", "", "", "Mine."))).containsExactly(false, false);
-        assertThat(remedies(new Rejection("nat", "b", "", "Mine."))).containsExactly(true, true);
+        assertThat(remedies(new RejectedClient("s", "b", "", "Mine."))).containsExactly(true, false);
+        assertThat(remedies(new RejectedClient("t", "", "", "Mine."))).containsExactly(false, true);
+        assertThat(remedies(new RejectedClient("s", "other", "", "Mine."))).containsExactly(false, false);
+        assertThat(remedies(new RejectedClient("nat", "", "", "Mine."))).containsExactly(false, false);
+        assertThat(remedies(new RejectedClient("nat", "b", "", "Mine."))).containsExactly(true, true);
     }
 
     /** Returns for each of two silent slaves whether it has the rejection's remedy. */
-    private static List<Boolean> remedies(Rejection rejection) {
+    private static List<Boolean> remedies(RejectedClient rejection) {
         List<Heard> reports = List.of(master(connected("s:40"), connected("t:40")));
         return Verdicts.of("b", CLAIM, reports, List.of(rejection), true).members().stream()
                 .skip(1)

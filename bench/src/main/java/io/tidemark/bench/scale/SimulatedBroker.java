@@ -8,11 +8,11 @@ import static java.util.stream.Collectors.joining;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.wire.RejectedException;
-import io.tidemark.broker.wire.Rejection;
+import io.tidemark.broker.wire.RejectedOffset;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
-import io.tidemark.broker.wire.TidemarkConnection;
+import io.tidemark.broker.wire.ClusterConnection;
 import io.tidemark.broker.wire.Write;
 import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
@@ -70,10 +70,10 @@ final class SimulatedBroker implements AutoCloseable {
         this.settings = settings;
         name = "broker-" + index;
         table = new BrokerTable(plan.positionsOf(index));
-        writer = new TidemarkConnection(settings, name);
-        watcher = new TidemarkConnection(settings, name);
-        reporter = new TidemarkConnection(settings, name);
-        slave = new SimulatedSlave(new TidemarkConnection(settings, name));
+        writer = new ClusterConnection(settings, name);
+        watcher = new ClusterConnection(settings, name);
+        reporter = new ClusterConnection(settings, name);
+        slave = new SimulatedSlave(new ClusterConnection(settings, name));
     }
 
     /** Returns the plug-in's default settings for a cluster. */
@@ -198,7 +198,7 @@ final class SimulatedBroker implements AutoCloseable {
     /** Reads all of the broker's rows on a new connection, as a new master does. Thread-safe. */
     List<Row> list() throws IOException, InterruptedException {
         List<Row> rows = new ArrayList<>();
-        try (Tidemark reader = new TidemarkConnection(settings, name)) {
+        try (Tidemark reader = new ClusterConnection(settings, name)) {
             RowPage page;
             do {
                 String after = rows.isEmpty() ? "" : rows.get(rows.size() - 1).key();
@@ -232,7 +232,7 @@ final class SimulatedBroker implements AutoCloseable {
     }
 
     private void request(List<Row> rows, boolean mayWait) throws IOException, InterruptedException {
-        List<Rejection> rejections = retry(() -> {
+        List<RejectedOffset> rejections = retry(() -> {
             sequence++;
             long mark = System.currentTimeMillis();
             return writer.write(new Write(token, sequence, seen, sequence, mark, 0, LINEAGE, rows, mayWait));

@@ -13,7 +13,7 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Tidemark;
-import io.tidemark.broker.wire.TidemarkConnection;
+import io.tidemark.broker.wire.ClusterConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -81,7 +81,7 @@ final class CoreAssembly {
         guard = new ClusterGuard(
                 settings, brokerName, broker::isOwnOrMasterAddress, store.resolve("tidemark.cluster"), logger::warn);
         guard.start();
-        connections = () -> new TidemarkConnection(settings, brokerName, guard);
+        connections = () -> new ClusterConnection(settings, brokerName, guard);
         if (settings.strict) {
             requireReachable(connections, settings);
         }

@@ -16,7 +16,7 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.ReplicaReport;
 import io.tidemark.broker.wire.Texts;
-import io.tidemark.broker.wire.TidemarkConnection;
+import io.tidemark.broker.wire.ClusterConnection;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -50,7 +50,7 @@ final class ReportAssembly {
                 core.broker.replication(),
                 new KnownPeers(core.store.resolve("tidemark.peers"), core.logger::warn),
                 new Neighbours(cluster::others, core.store.resolve("tidemark.retired"), core.logger::warn),
-                new TidemarkConnection(core.settings, core.brokerName, core.guard),
+                new ClusterConnection(core.settings, core.brokerName, core.guard),
                 core.logger);
         queues = new RocketMqQueues(core.controller, core.broker.log(), heartbeats, core.broker.consumers().pulls);
         lag = new LagTracker(

@@ -12,7 +12,7 @@ import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.ReplicaReport;
-import io.tidemark.broker.wire.TidemarkConnection;
+import io.tidemark.broker.wire.ClusterConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
@@ -45,7 +45,7 @@ final class UnsupportedReplica {
                         Replication.NONE,
                         new KnownPeers(store.resolve("tidemark.peers"), logger::warn),
                         new Neighbours(Collections::emptyList, store.resolve("tidemark.retired"), logger::warn),
-                        new TidemarkConnection(settings, name, guard),
+                        new ClusterConnection(settings, name, guard),
                         logger)
                 .start(() -> running == null || running.get(), () -> Symbol.SHUT_DOWN.isTrue(controller));
     }

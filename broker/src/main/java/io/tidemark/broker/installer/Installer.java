@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
  * descriptor 0, and warnings or a refusal to standard error. The exit code is the script's.
  */
 public final class Installer {
-    private final Request request;
+    private final InstallArguments request;
     private final Path proc;
     private final PrintStream err;
 
-    private Installer(Request request, Path proc, PrintStream err) {
+    private Installer(InstallArguments request, Path proc, PrintStream err) {
         this.request = request;
         this.proc = proc;
         this.err = err;
@@ -39,7 +39,7 @@ public final class Installer {
             return 2;
         }
         Installer installer =
-                new Installer(new Request(Arrays.asList(arguments).subList(1, arguments.length)), proc, err);
+                new Installer(new InstallArguments(Arrays.asList(arguments).subList(1, arguments.length)), proc, err);
         try {
             out.write(installer.execute(arguments[0]).getBytes(ISO_8859_1));
             return out.checkError() ? installer.refuse(Refusal.ofFile("cannot write a file. Is the disk full?")) : 0;

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 final class Plan {
     private static final String RESTART = "Now restart the broker.";
 
-    private final Request request;
+    private final InstallArguments request;
     private final BrokerConf conf;
     private final Consumer<String> warn;
 
-    Plan(Request request, Consumer<String> warn) throws IOException, Refusal {
+    Plan(InstallArguments request, Consumer<String> warn) throws IOException, Refusal {
         this.request = request;
         this.warn = warn;
         conf = BrokerConf.read(request.conf());

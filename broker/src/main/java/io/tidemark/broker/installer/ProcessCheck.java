@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 final class ProcessCheck {
     private static final String OWNED_PROPERTIES = "tidemark\\.(mode|servers|account|secretKey|secretKeyFile|tlsTrust)";
 
-    private final Request request;
+    private final InstallArguments request;
     private final BrokerConf conf;
     private final List<RunningBroker> brokers;
     private final Consumer<String> warn;
 
-    ProcessCheck(Request request, BrokerConf conf, List<RunningBroker> brokers, Consumer<String> warn) {
+    ProcessCheck(InstallArguments request, BrokerConf conf, List<RunningBroker> brokers, Consumer<String> warn) {
         this.request = request;
         this.conf = conf;
         this.brokers = brokers;

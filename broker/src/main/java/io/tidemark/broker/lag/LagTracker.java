@@ -40,7 +40,7 @@ public final class LagTracker {
     private final Supplier<Map<String, ? extends Map<Integer, Long>>> table;
     private final BrokerOffsets.Changes changes;
     private final Queues queues;
-    private final Catalog catalog;
+    private final CatalogReporter catalog;
     private final FilterEvents filterEvents;
     private final Supplier<Map<String, Map<Integer, ResetStatus>>> resets;
     private final LongSupplier nanoClock;
@@ -75,7 +75,7 @@ public final class LagTracker {
         this.table = table;
         this.changes = changes;
         this.queues = queues;
-        this.catalog = new Catalog(queues);
+        this.catalog = new CatalogReporter(queues);
         this.filterEvents = new FilterEvents(history);
         this.resets = resets;
         this.nanoClock = nanoClock;

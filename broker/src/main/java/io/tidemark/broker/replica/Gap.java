@@ -2,7 +2,7 @@ package io.tidemark.broker.replica;
 
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Texts;
-import io.tidemark.broker.wire.Uncovered;
+import io.tidemark.broker.wire.UncoveredKind;
 import java.util.Collections;
 import java.util.Set;
 
@@ -68,18 +68,18 @@ public enum Gap {
     }
 
     /** Returns this gap as an exception of the whole replica. */
-    public Uncovered found() {
+    public UncoveredKind found() {
         return foundIn(Collections.emptySet(), Forecast.NO_FIGURE);
     }
 
     /** As {@link #found()}, with sentences that follow the description. */
-    public Uncovered found(String details) {
-        return new Uncovered(
+    public UncoveredKind found(String details) {
+        return new UncoveredKind(
                 Texts.label(this), description + ' ' + details, remedy, Collections.emptySet(), Forecast.NO_FIGURE);
     }
 
     /** Returns this gap as an exception of some groups. */
-    public Uncovered foundIn(Set<String> groups, long repeats) {
-        return new Uncovered(Texts.label(this), description, remedy, groups, repeats);
+    public UncoveredKind foundIn(Set<String> groups, long repeats) {
+        return new UncoveredKind(Texts.label(this), description, remedy, groups, repeats);
     }
 }

@@ -6,7 +6,7 @@ import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.ReplicaReport;
 import io.tidemark.broker.wire.ReplicaSink;
 import io.tidemark.broker.wire.Retirements;
-import io.tidemark.broker.wire.Uncovered;
+import io.tidemark.broker.wire.UncoveredKind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +37,7 @@ public final class ReplicaReporter {
     private final Supplier<String> address;
     private final ReplicaReport.Identity identity;
     private final Supplier<Forecast> forecasts;
-    private final Coverage coverage;
+    private final UncoveredFinder coverage;
     private final Replication replication;
     private final KnownPeers peers;
     private final Neighbours neighbours;
@@ -64,7 +64,7 @@ public final class ReplicaReporter {
             Supplier<String> address,
             ReplicaReport.Identity identity,
             Supplier<Forecast> forecasts,
-            Coverage coverage,
+            UncoveredFinder coverage,
             Replication replication,
             KnownPeers peers,
             Neighbours neighbours,
@@ -165,8 +165,8 @@ public final class ReplicaReporter {
     }
 
     /** A failure must not cost the report, because exceptions have no influence on the verdict. */
-    private List<Uncovered> uncovered(Forecast forecast) {
-        List<Uncovered> found = new ArrayList<>();
+    private List<UncoveredKind> uncovered(Forecast forecast) {
+        List<UncoveredKind> found = new ArrayList<>();
         try {
             found.addAll(coverage.uncovered(forecast.role.endsWith("master")));
         } catch (RuntimeException | LinkageError e) {

@@ -6,7 +6,7 @@ import io.tidemark.broker.replica.Gap;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.NodeProbe;
-import io.tidemark.broker.wire.Uncovered;
+import io.tidemark.broker.wire.UncoveredKind;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -168,7 +168,7 @@ public final class SelfTest {
         } else if (reached.size() == probes.size()
                 && nodes.size() == 1
                 && reached.get(0).hasPeers()) {
-            Uncovered risk = Gap.ONE_SERVER.found();
+            UncoveredKind risk = Gap.ONE_SERVER.found();
             print("WARNING", "settings", risk.description);
             printRemedy(risk.remedy);
         }

@@ -56,7 +56,7 @@ final class Pem {
                     null);
         }
         String mismatch = "the private key is corrupt or does not match the first certificate in "
-                + Setting.TLS_CERTIFICATE.key + "; use the key that the certificate was issued for";
+                + PluginSetting.TLS_CERTIFICATE.key + "; use the key that the certificate was issued for";
         PublicKey publicKey = certificate.getPublicKey();
         try {
             PrivateKey key = KeyFactory.getInstance(publicKey.getAlgorithm())

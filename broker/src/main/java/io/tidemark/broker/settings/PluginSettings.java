@@ -69,38 +69,38 @@ public final class PluginSettings {
     public final int flushIntervalMillis;
 
     /** The account, or null if requests are unsigned. */
-    public final @Nullable Account account;
+    public final @Nullable SigningAccount account;
 
     /** The TLS settings, or null if TLS is off. */
-    public final @Nullable TlsSettings tls;
+    public final @Nullable PluginTls tls;
 
     private volatile int filesHash;
 
     private PluginSettings(SettingValues values, String newerRelease) {
         List<InetSocketAddress> listed = parse(() -> parseServers(values)).orElse(Collections.emptyList());
-        account = parse(() -> Account.of(values)).orElse(null);
-        tls = parse(() -> TlsSettings.of(values)).orElse(null);
+        account = parse(() -> SigningAccount.of(values)).orElse(null);
+        tls = parse(() -> PluginTls.of(values)).orElse(null);
         // A connection would otherwise lack its account or TLS.
         servers = invalid.isEmpty() ? listed : Collections.emptyList();
         // The full mode changes what consumers get, so it must not be the result of a typing error.
-        boolean isModeInDoubt = !values.has(Setting.MODE) && values.misspelt.containsValue(Setting.MODE);
+        boolean isModeInDoubt = !values.has(PluginSetting.MODE) && values.misspelt.containsValue(PluginSetting.MODE);
         Optional<Boolean> mode = parse(() -> parseObserves(values) || isModeInDoubt);
-        blockedRelease = newerRelease.equals(values.text(Setting.ALLOW_RELEASE)) ? "" : newerRelease;
+        blockedRelease = newerRelease.equals(values.text(PluginSetting.ALLOW_RELEASE)) ? "" : newerRelease;
         isForcedToObserve = !blockedRelease.isEmpty() && !mode.orElse(true);
         observes = mode.orElse(true) || isForcedToObserve;
         values.misspelt.forEach((name, meant) -> warnings.add(name + " is not a setting; did you mean "
                 + (name.startsWith("-D") ? "-D" + meant.property : meant.key) + "?"
-                + (isModeInDoubt && meant == Setting.MODE ? " The plug-in only observes meanwhile." : "")));
+                + (isModeInDoubt && meant == PluginSetting.MODE ? " The plug-in only observes meanwhile." : "")));
         if (isModeInDoubt && !values.misspeltAsksToObserve) {
-            invalid.add("the misspelt key for " + Setting.MODE.key + ", so it only observes");
+            invalid.add("the misspelt key for " + PluginSetting.MODE.key + ", so it only observes");
         }
-        strict = values.flag(Setting.STRICT, false) && !mode.orElse(false);
-        attachTimeoutMillis = millis(values, Setting.ATTACH_TIMEOUT_MILLIS, 2_000, 0, TIMEOUT_MILLIS_MAX);
-        requestTimeoutMillis = millis(values, Setting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
-        flushIntervalMillis = millis(values, Setting.FLUSH_INTERVAL_MILLIS, 250, 0, FLUSH_INTERVAL_MILLIS_MAX);
+        strict = values.flag(PluginSetting.STRICT, false) && !mode.orElse(false);
+        attachTimeoutMillis = millis(values, PluginSetting.ATTACH_TIMEOUT_MILLIS, 2_000, 0, TIMEOUT_MILLIS_MAX);
+        requestTimeoutMillis = millis(values, PluginSetting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
+        flushIntervalMillis = millis(values, PluginSetting.FLUSH_INTERVAL_MILLIS, 250, 0, FLUSH_INTERVAL_MILLIS_MAX);
     }
 
-    private int millis(SettingValues values, Setting setting, int absent, int min, int max) {
+    private int millis(SettingValues values, PluginSetting setting, int absent, int min, int max) {
         return parse(() -> values.millis(setting, absent, min, max)).orElse(absent);
     }
 
@@ -128,7 +128,7 @@ public final class PluginSettings {
      */
     public static @Nullable PluginSettings load(Properties brokerConf, Properties system, String newerRelease) {
         SettingValues values = new SettingValues(brokerConf, system);
-        if (!values.has(Setting.SERVERS)) {
+        if (!values.has(PluginSetting.SERVERS)) {
             return null;
         }
         PluginSettings settings = new PluginSettings(values, newerRelease);
@@ -138,7 +138,7 @@ public final class PluginSettings {
         }
         if (settings.strict && settings.isForcedToObserve) {
             throw new IllegalArgumentException(
-                    Setting.STRICT.key + "=true, and " + settings.untested() + ". " + settings.releaseRemedy());
+                    PluginSetting.STRICT.key + "=true, and " + settings.untested() + ". " + settings.releaseRemedy());
         }
         return settings;
     }
@@ -147,12 +147,12 @@ public final class PluginSettings {
     public String releaseProblem() {
         return blockedRelease.isEmpty()
                 ? ""
-                : untested() + ", so the plug-in only observes, also with " + Setting.MODE.key + "=full.";
+                : untested() + ", so the plug-in only observes, also with " + PluginSetting.MODE.key + "=full.";
     }
 
     public String releaseRemedy() {
         return "Update the plug-in's jar. Or rehearse a restart and a failover on a test broker, set "
-                + Setting.ALLOW_RELEASE.key + "=" + blockedRelease + ", and restart the broker.";
+                + PluginSetting.ALLOW_RELEASE.key + "=" + blockedRelease + ", and restart the broker.";
     }
 
     private String untested() {
@@ -185,7 +185,7 @@ public final class PluginSettings {
         long neededMillis = Math.max(LOAD_MILLIS_MIN, LOAD_ROUND_TRIPS_MIN * roundTripMillis);
         return attachTimeoutMillis >= neededMillis
                 ? ""
-                : Setting.ATTACH_TIMEOUT_MILLIS.key + " lets a new master wait only " + attachTimeoutMillis
+                : PluginSetting.ATTACH_TIMEOUT_MILLIS.key + " lets a new master wait only " + attachTimeoutMillis
                         + " ms for Tidemark's offsets, but it should expect " + neededMillis + " ms or more";
     }
 
@@ -198,7 +198,7 @@ public final class PluginSettings {
     public static @Nullable String explainMissingServers(Properties brokerConf, Properties system) {
         SettingValues values = new SettingValues(brokerConf, system);
         Set<String> names = new TreeSet<>(values.misspelt.keySet());
-        Arrays.stream(Setting.values()).filter(values::isGiven).forEach(setting -> names.add(values.name(setting)));
+        Arrays.stream(PluginSetting.values()).filter(values::isGiven).forEach(setting -> names.add(values.name(setting)));
         return names.isEmpty()
                 ? null
                 : "tidemarkServers is not set, so the plug-in does nothing, although the settings have "
@@ -225,9 +225,9 @@ public final class PluginSettings {
     }
 
     private static boolean parseObserves(SettingValues values) {
-        String mode = values.text(Setting.MODE);
+        String mode = values.text(PluginSetting.MODE);
         if (!mode.isEmpty() && !mode.equalsIgnoreCase("full") && !mode.equalsIgnoreCase("observe")) {
-            throw values.invalid(Setting.MODE, mode, "full or observe");
+            throw values.invalid(PluginSetting.MODE, mode, "full or observe");
         }
         return mode.equalsIgnoreCase("observe");
     }
@@ -236,7 +236,7 @@ public final class PluginSettings {
         String expected = "host:port, or several separated by commas, with an IPv6 address in brackets and a port "
                 + "from 1 to " + PORT_MAX;
         Set<InetSocketAddress> servers = new LinkedHashSet<>();
-        for (String part : values.text(Setting.SERVERS).split("[,;]", -1)) {
+        for (String part : values.text(PluginSetting.SERVERS).split("[,;]", -1)) {
             String server = SettingValues.unwrap(part);
             if (server.isEmpty()) {
                 continue;
@@ -244,12 +244,12 @@ public final class PluginSettings {
             Matcher parts = HOST_PORT.matcher(server);
             int port = parts.matches() ? Integer.parseInt(parts.group(3)) : 0;
             if (port < 1 || port > PORT_MAX) {
-                throw values.invalid(Setting.SERVERS, server, expected);
+                throw values.invalid(PluginSetting.SERVERS, server, expected);
             }
             servers.add(InetSocketAddress.createUnresolved(parts.group(parts.group(1) == null ? 2 : 1), port));
         }
         if (servers.isEmpty()) {
-            throw values.invalid(Setting.SERVERS, values.text(Setting.SERVERS), expected);
+            throw values.invalid(PluginSetting.SERVERS, values.text(PluginSetting.SERVERS), expected);
         }
         return Collections.unmodifiableList(new ArrayList<>(servers));
     }

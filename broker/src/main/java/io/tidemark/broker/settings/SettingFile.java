@@ -23,7 +23,7 @@ final class SettingFile {
     }
 
     /** Returns the setting's file, or null if the setting is not set. */
-    static @Nullable SettingFile of(SettingValues values, Setting setting) {
+    static @Nullable SettingFile of(SettingValues values, PluginSetting setting) {
         Path path = values.path(setting);
         return path == null ? null : new SettingFile(values.name(setting), path);
     }

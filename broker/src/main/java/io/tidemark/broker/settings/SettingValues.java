@@ -30,7 +30,7 @@ final class SettingValues {
     private final Properties system;
 
     /** The settings that misspelt names probably mean, by those names. */
-    final Map<String, Setting> misspelt = new TreeMap<>();
+    final Map<String, PluginSetting> misspelt = new TreeMap<>();
 
     /** Whether a misspelt line has the word "observe". */
     boolean misspeltAsksToObserve;
@@ -38,20 +38,20 @@ final class SettingValues {
     SettingValues(Properties brokerConf, Properties system) {
         this.system = system;
         for (String written : brokerConf.stringPropertyNames()) {
-            if (!Setting.mayResembleAny(written)) {
+            if (!PluginSetting.mayResembleAny(written)) {
                 continue;
             }
             String key = trim(written);
-            if (Arrays.stream(Setting.values()).anyMatch(setting -> setting.key.equals(key))) {
+            if (Arrays.stream(PluginSetting.values()).anyMatch(setting -> setting.key.equals(key))) {
                 this.brokerConf.setProperty(key, brokerConf.getProperty(written));
-            } else if (key.toLowerCase(Locale.ROOT).startsWith(Setting.PREFIX) || Setting.resemblesAny(key)) {
+            } else if (key.toLowerCase(Locale.ROOT).startsWith(PluginSetting.PREFIX) || PluginSetting.resemblesAny(key)) {
                 addMisspelt("", key, brokerConf.getProperty(written));
             }
         }
         for (String name : system.stringPropertyNames()) {
-            if (Setting.mayResembleAny(name)
-                    && Setting.resemblesAny(name)
-                    && Arrays.stream(Setting.values()).noneMatch(setting -> setting.property.equals(name))) {
+            if (PluginSetting.mayResembleAny(name)
+                    && PluginSetting.resemblesAny(name)
+                    && Arrays.stream(PluginSetting.values()).noneMatch(setting -> setting.property.equals(name))) {
                 addMisspelt("-D", name, system.getProperty(name));
             }
         }
@@ -62,7 +62,7 @@ final class SettingValues {
         String shown = name.replaceFirst("(?is)(secret_?key)(?!_?(file|path)$).+", "$1...");
         boolean asksToObserve = (name + ' ' + value).toLowerCase(Locale.ROOT).contains("observ");
         misspeltAsksToObserve |= asksToObserve;
-        misspelt.put(prefix + shown, asksToObserve ? Setting.MODE : Setting.nearest(name));
+        misspelt.put(prefix + shown, asksToObserve ? PluginSetting.MODE : PluginSetting.nearest(name));
     }
 
     /** Removes surrounding blanks and one pair of surrounding quotes. */
@@ -77,17 +77,17 @@ final class SettingValues {
     }
 
     /** Returns the name under which the setting was given, or its key if it was not given. */
-    String name(Setting setting) {
+    String name(PluginSetting setting) {
         return system.getProperty(setting.property) == null ? setting.key : "-D" + setting.property;
     }
 
     /** Returns the value, or "" if the setting is not set. */
-    String text(Setting setting) {
+    String text(PluginSetting setting) {
         return readings(setting).getLast();
     }
 
     /** Returns the whole value, and then the value up to each '#' that may start a comment, longest first. */
-    private Deque<String> readings(Setting setting) {
+    private Deque<String> readings(PluginSetting setting) {
         String value = trim(system.getProperty(setting.property, brokerConf.getProperty(setting.key, "")));
         Deque<String> readings = new ArrayDeque<>();
         Matcher quoted = QUOTED.matcher(value);
@@ -100,15 +100,15 @@ final class SettingValues {
     }
 
     /** Whether the setting is named, even with an empty value. */
-    boolean isGiven(Setting setting) {
+    boolean isGiven(PluginSetting setting) {
         return system.getProperty(setting.property, brokerConf.getProperty(setting.key)) != null;
     }
 
-    boolean has(Setting setting) {
+    boolean has(PluginSetting setting) {
         return !text(setting).isEmpty();
     }
 
-    boolean flag(Setting setting, boolean absent) {
+    boolean flag(PluginSetting setting, boolean absent) {
         String text = text(setting);
         if (text.isEmpty()) {
             return absent;
@@ -119,7 +119,7 @@ final class SettingValues {
         return Boolean.parseBoolean(text);
     }
 
-    int millis(Setting setting, int absent, int min, int max) {
+    int millis(PluginSetting setting, int absent, int min, int max) {
         String text = text(setting);
         if (text.isEmpty()) {
             return absent;
@@ -133,7 +133,7 @@ final class SettingValues {
 
     /** Returns the path, or null if it is not set. A '#' in the name of an existing file starts no comment. */
     @Nullable
-    Path path(Setting setting) {
+    Path path(PluginSetting setting) {
         String text = readings(setting).stream()
                 .filter(name -> new File(name).exists())
                 .findFirst()
@@ -145,13 +145,13 @@ final class SettingValues {
         }
     }
 
-    IllegalArgumentException invalid(Setting setting, String text, String expected) {
+    IllegalArgumentException invalid(PluginSetting setting, String text, String expected) {
         String hint = text.contains("#") ? ". Put comments on a line of their own" : "";
         return new IllegalArgumentException(name(setting) + ": '" + text + "' is invalid, expected " + expected + hint);
     }
 
     /** @throws IllegalArgumentException if {@code given} is set and {@code needed} is not */
-    void requireWith(Setting given, Setting needed) {
+    void requireWith(PluginSetting given, PluginSetting needed) {
         if (has(given) && !has(needed)) {
             throw new IllegalArgumentException(
                     name(given) + " is set, but " + needed.key + " is not; set both or neither");

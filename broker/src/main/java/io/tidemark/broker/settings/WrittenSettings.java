@@ -25,28 +25,28 @@ public final class WrittenSettings {
 
     /** Returns the servers as written, or "". */
     public String servers() {
-        return values.text(Setting.SERVERS);
+        return values.text(PluginSetting.SERVERS);
     }
 
     /** Returns the mode in lower case, or "". */
     public String mode() {
-        return values.text(Setting.MODE).toLowerCase(Locale.ROOT);
+        return values.text(PluginSetting.MODE).toLowerCase(Locale.ROOT);
     }
 
     /** Whether a misspelt key was probably meant to choose a mode other than the full one. */
     public boolean isModeInDoubt() {
         return values.misspelt.entrySet().stream()
-                .filter(misspelt -> misspelt.getValue() == Setting.MODE)
+                .filter(misspelt -> misspelt.getValue() == PluginSetting.MODE)
                 .map(misspelt -> SettingValues.unwrap(brokerConf.getProperty(misspelt.getKey(), "")))
                 .anyMatch(mode -> !mode.equalsIgnoreCase("full"));
     }
 
     public boolean isStrictValid() {
-        return values.text(Setting.STRICT).matches("(?i)true|false|");
+        return values.text(PluginSetting.STRICT).matches("(?i)true|false|");
     }
 
     /** Whether the secret key itself is set, which rules out a file with the key. */
     public boolean hasSecretKey() {
-        return values.has(Setting.SECRET_KEY);
+        return values.has(PluginSetting.SECRET_KEY);
     }
 }

@@ -22,17 +22,17 @@ public interface HostBroker {
     boolean isDispatched(long logPosition);
 
     /** Returns the offset after a queue's last message. */
-    long queueEnd(Position position);
+    long queueEnd(GroupQueue position);
 
     /** Returns when a message was stored, in milliseconds since the epoch, or -1. */
-    long storeMillis(Position position, long offset);
+    long storeMillis(GroupQueue position, long offset);
 
     /**
      * Returns the smaller of an offset and the end that its queue had at a log position. Returns the offset if that is unknown.
      *
      * @param logPosition {@link Long#MAX_VALUE} for the queue's current end
      */
-    long clamp(Position position, long offset, long logPosition);
+    long clamp(GroupQueue position, long offset, long logPosition);
 
     /**
      * Returns the log position up to which a connected slave can serve pulls, or {@link #NONE}.
@@ -45,11 +45,11 @@ public interface HostBroker {
     void endLongPolls();
 
     /** Whether the broker's table has an offset for the position. */
-    boolean hasOffset(Position position);
+    boolean hasOffset(GroupQueue position);
 
     /** Whether each consumer of the group reads all messages. */
     boolean isBroadcasting(String group);
 
     /** Whether an orderly consumer has locked the queue. */
-    boolean isLocked(Position position);
+    boolean isLocked(GroupQueue position);
 }

@@ -35,13 +35,13 @@ public final class LookUps {
     }
 
     /** Whether a pull from this offset may be a seek. */
-    public synchronized boolean explain(Position position, long offset) {
+    public synchronized boolean explain(GroupQueue position, long offset) {
         OfQueue queue = queues.get(Arrays.<Object>asList(position.topic, position.queueId));
         return queue != null && (offset == queue.latest || offset <= queue.seekMax);
     }
 
     /** Reports a pull, and returns whether it is the first after a seek. */
-    public synchronized boolean endSeek(Position position) {
+    public synchronized boolean endSeek(GroupQueue position) {
         OfQueue queue = queues.get(Arrays.<Object>asList(position.topic, position.queueId));
         boolean wasSeeking = queue != null && queue.isSeeking;
         if (queue != null) {

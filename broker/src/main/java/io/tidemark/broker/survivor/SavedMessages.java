@@ -40,7 +40,7 @@ public final class SavedMessages {
         return total.get();
     }
 
-    void found(Position position, long offset, long resume) {
+    void found(GroupQueue position, long offset, long resume) {
         logger.info("a consumer's offset counts messages that this master never got; "
                 + (observes ? "tidemarkMode=full would send" : "sending") + " it back: " + position + " offset="
                 + offset
@@ -48,7 +48,7 @@ public final class SavedMessages {
     }
 
     /** Adds the messages from one offset up to another, which is excluded. */
-    void add(Position position, long from, long to, HostBroker broker) {
+    void add(GroupQueue position, long from, long to, HostBroker broker) {
         if (!observes) {
             total.addAndGet(to - from);
             return;

@@ -32,7 +32,7 @@ final class SkippedRanges {
      *
      * @param storedMillis when the broker stored the first message, or -1
      */
-    void add(Position position, long first, long last, long storedMillis, boolean isBroadcasting) {
+    void add(GroupQueue position, long first, long last, long storedMillis, boolean isBroadcasting) {
         String range = position.queueId + ":" + first + "-" + last;
         if (size == RANGES_MAX
                 || (head(position.topic, storedMillis, isBroadcasting) + range).length() > BEFORE_GROUP_LENGTH_MAX) {

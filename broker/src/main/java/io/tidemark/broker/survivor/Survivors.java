@@ -13,7 +13,7 @@ public final class Survivors {
     private final LongSupplier nanoClock;
 
     /** Null while the broker is no master. It outlasts a master's re-election, which shortens no log. */
-    private volatile @Nullable Watch watch;
+    private volatile @Nullable SurvivorSearch watch;
 
     /** Until when a pull from the last term as master may still arrive in the waiting list. Belongs to the thread that ticks. */
     private long pollsEndNanos;
@@ -35,10 +35,10 @@ public final class Survivors {
     public void tick() {
         // Read before the role, so that it includes no message of a new term.
         long logEnd = broker.logEnd();
-        Watch current = watch();
+        SurvivorSearch current = watch();
         long nowNanos = nanoClock.getAsLong();
         if (current != null) {
-            pollsEndNanos = nowNanos + Watch.LONG_POLL_NANOS;
+            pollsEndNanos = nowNanos + SurvivorSearch.LONG_POLL_NANOS;
             current.tick(nowNanos);
             return;
         }
@@ -51,19 +51,19 @@ public final class Survivors {
 
     /** Whether the master's requests need not be reported for the rest of its term. */
     public boolean isIdle() {
-        Watch current = watch();
+        SurvivorSearch current = watch();
         return current != null && current.isOver();
     }
 
     /** Whether the broker is master, and would leave no survivor to its next start. */
     public boolean leavesNone() {
-        Watch current = watch();
+        SurvivorSearch current = watch();
         return current != null && !current.expectsSurvivors();
     }
 
     /** Returns what to do with a pull, or null to serve it as it is. */
-    public @Nullable Correction pull(Connection connection, Position position, Pull pull) {
-        Watch current = readyWatch();
+    public @Nullable Correction pull(ClientConnection connection, GroupQueue position, Pull pull) {
+        SurvivorSearch current = readyWatch();
         if (current == null) {
             if (pull.offset == broker.queueEnd(position)) {
                 connection.longPollNanos.put(position, nanoClock.getAsLong());
@@ -82,14 +82,14 @@ public final class Survivors {
      *
      * @param isOutsider whether the commit is synchronous, and its connection is not registered for the group
      */
-    public long commit(Connection connection, Position position, long offset, boolean isOutsider) {
+    public long commit(ClientConnection connection, GroupQueue position, long offset, boolean isOutsider) {
         WatchedPosition watched = watched(position);
         long stored = watched == null ? offset : watched.commit(connection, offset, isOutsider, nanoClock.getAsLong());
         return saved.observes ? offset : stored;
     }
 
     /** Reports a request for a group's offset. */
-    public void queried(Connection connection, Position position) {
+    public void queried(ClientConnection connection, GroupQueue position) {
         WatchedPosition watched = watched(position);
         if (watched != null) {
             watched.queried(connection);
@@ -97,7 +97,7 @@ public final class Survivors {
     }
 
     /** Reports a reset, whether it was made at the broker or in Tidemark. */
-    public void reset(Position position) {
+    public void reset(GroupQueue position) {
         WatchedPosition watched = watched(position);
         if (watched != null) {
             watched.reset();
@@ -105,34 +105,34 @@ public final class Survivors {
     }
 
     /** Returns where to report a connection's look-ups. */
-    public LookUps lookUps(Connection connection) {
-        Watch current = watch();
+    public LookUps lookUps(ClientConnection connection) {
+        SurvivorSearch current = watch();
         return connection.isSecondary && current != null ? current.secondaryLookUps : connection.lookUps;
     }
 
-    private @Nullable WatchedPosition watched(Position position) {
-        Watch current = readyWatch();
+    private @Nullable WatchedPosition watched(GroupQueue position) {
+        SurvivorSearch current = readyWatch();
         return current == null ? null : current.of(position);
     }
 
-    private @Nullable Watch readyWatch() {
-        Watch current = watch();
+    private @Nullable SurvivorSearch readyWatch() {
+        SurvivorSearch current = watch();
         return current != null && current.isReady() ? current : null;
     }
 
-    private @Nullable Watch watch() {
-        Watch current = watch;
+    private @Nullable SurvivorSearch watch() {
+        SurvivorSearch current = watch;
         return broker.isMaster() == (current != null) ? current : followRole();
     }
 
-    private synchronized @Nullable Watch followRole() {
+    private synchronized @Nullable SurvivorSearch followRole() {
         if (!broker.isMaster()) {
             watch = null;
         } else if (watch == null) {
             // After 5.5.1, the epoch of a restarted master still begins at its election.
             // A slave may just have cut its log.
             long start = Math.max(broker.epochStart(), Math.min(endBeforeTerm, broker.logEnd()));
-            watch = new Watch(broker, saved, start, nanoClock.getAsLong());
+            watch = new SurvivorSearch(broker, saved, start, nanoClock.getAsLong());
         }
         return watch;
     }

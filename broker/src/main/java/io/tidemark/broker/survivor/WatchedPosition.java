@@ -14,8 +14,8 @@ final class WatchedPosition {
     /** Longer than the two 5 s timers through which a lite pull consumer commits, and than the 20 s between renewals of a lock. */
     static final long STALL_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
-    private final Watch watch;
-    private final Position position;
+    private final SurvivorSearch watch;
+    private final GroupQueue position;
 
     /** Whether the group had an offset here before its first request in this term. */
     private final boolean hadOffset;
@@ -23,7 +23,7 @@ final class WatchedPosition {
     private final List<Reader> readers = new ArrayList<>(1);
 
     /** The connections that have asked for the group's offset, as a consumer without one in its memory does. */
-    private final List<Connection> askers = new ArrayList<>(0);
+    private final List<ClientConnection> askers = new ArrayList<>(0);
 
     /** Whether an unknown client may have got any offset within the queue from this master. */
     private boolean isAnyOffsetExplained;
@@ -40,7 +40,7 @@ final class WatchedPosition {
     private long countedEnd;
 
     private static final class Reader {
-        final Connection connection;
+        final ClientConnection connection;
 
         /** Null if the consumer's offsets refer to this log. */
         @Nullable
@@ -49,13 +49,13 @@ final class WatchedPosition {
         /** The offset of the last pull that was served, or -1. */
         long pulled = -1;
 
-        Reader(Connection connection, @Nullable Survivor survivor) {
+        Reader(ClientConnection connection, @Nullable Survivor survivor) {
             this.connection = connection;
             this.survivor = survivor;
         }
     }
 
-    WatchedPosition(Watch watch, Position position) {
+    WatchedPosition(SurvivorSearch watch, GroupQueue position) {
         this.watch = watch;
         this.position = position;
         this.hadOffset = watch.broker.hasOffset(position);
@@ -73,7 +73,7 @@ final class WatchedPosition {
         readers.forEach(reader -> reader.survivor = null);
     }
 
-    synchronized void queried(Connection connection) {
+    synchronized void queried(ClientConnection connection) {
         dropClosed();
         if (!askers.contains(connection)) {
             askers.add(connection);
@@ -85,7 +85,7 @@ final class WatchedPosition {
     }
 
     /** Returns the offset to store for a commit. */
-    synchronized long commit(Connection connection, long offset, boolean isOutsider, long nowNanos) {
+    synchronized long commit(ClientConnection connection, long offset, boolean isOutsider, long nowNanos) {
         Reader reader = find(connection);
         boolean isKnown = reader != null && reader.connection.equals(connection);
         if (isOutsider && !isKnown) {
@@ -132,7 +132,7 @@ final class WatchedPosition {
     }
 
     /** Returns what to do with a pull, or null to serve it as it is. */
-    synchronized @Nullable Correction pull(Connection connection, Pull pull, long nowNanos) {
+    synchronized @Nullable Correction pull(ClientConnection connection, Pull pull, long nowNanos) {
         Reader reader = find(connection);
         if (reader == null) {
             reader = add(
@@ -175,17 +175,17 @@ final class WatchedPosition {
         // A broadcasting consumer commits nothing. An orderly one finishes its cached messages first in any case.
         long stallNanosMax = watch.broker.isBroadcasting(position.group)
                 ? 0
-                : watch.broker.isLocked(position) ? Watch.OPEN_NANOS : STALL_NANOS_MAX;
+                : watch.broker.isLocked(position) ? SurvivorSearch.OPEN_NANOS : STALL_NANOS_MAX;
         return survivor.sendBack(pull, watch.isBeyondQueue(position, pull.offset), stallNanosMax, nowNanos);
     }
 
     /** Programs that set a new group's offsets send no heartbeat. */
-    private boolean isConsumer(Connection connection) {
+    private boolean isConsumer(ClientConnection connection) {
         return hadOffset || connection.clientId(position.group) != null;
     }
 
     /** Returns a survivor if a client that appears with this offset must have it from an earlier master. */
-    private @Nullable Survivor recognize(Connection connection, long offset) {
+    private @Nullable Survivor recognize(ClientConnection connection, long offset) {
         dropClosed();
         long resume = wasReset || !watch.isOpen() ? offset : resumeFor(offset);
         if (resume == offset || watch.wasLookedUp(connection, position, offset)) {
@@ -204,7 +204,7 @@ final class WatchedPosition {
     }
 
     /** Whether a new connection may be the reader's client again, or have its offset from a store outside the broker. */
-    private boolean mayHavePassedOffsetTo(Reader reader, Connection newcomer) {
+    private boolean mayHavePassedOffsetTo(Reader reader, ClientConnection newcomer) {
         if (reader.pulled < 0) {
             return false;
         }
@@ -238,7 +238,7 @@ final class WatchedPosition {
         }
     }
 
-    private @Nullable Reader find(Connection connection) {
+    private @Nullable Reader find(ClientConnection connection) {
         Reader paired = null;
         for (Reader reader : readers) {
             if (reader.connection.equals(connection)) {
@@ -249,7 +249,7 @@ final class WatchedPosition {
         return paired;
     }
 
-    private Reader add(Connection connection, @Nullable Survivor survivor) {
+    private Reader add(ClientConnection connection, @Nullable Survivor survivor) {
         Reader reader = new Reader(connection, survivor);
         readers.add(reader);
         return reader;

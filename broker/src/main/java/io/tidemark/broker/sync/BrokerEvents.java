@@ -4,7 +4,7 @@ import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.table.AdminChanges;
-import io.tidemark.broker.sync.table.CommitListener;
+import io.tidemark.broker.sync.table.DurabilityListener;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.WaitingCommit;
 import io.tidemark.broker.sync.term.Context;
@@ -39,8 +39,8 @@ public final class BrokerEvents {
     }
 
     /** Begins a client's query of one position. */
-    public OffsetQuery query(String row, int queueId) {
-        return new OffsetQuery(
+    public PendingQuery query(String row, int queueId) {
+        return new PendingQuery(
                 context,
                 gate,
                 replicator::term,
@@ -65,7 +65,7 @@ public final class BrokerEvents {
     }
 
     /** Begins a synchronous commit. Must precede {@link Resets#commit}. */
-    public WaitingCommit beginCommit(String row, int queueId, long offset, CommitListener listener) {
+    public WaitingCommit beginCommit(String row, int queueId, long offset, DurabilityListener listener) {
         return context.inbox.commits.begin(row, queueId, offset, listener, context.environment.nanos());
     }
 

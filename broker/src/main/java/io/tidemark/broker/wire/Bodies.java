@@ -16,7 +16,7 @@ final class Bodies {
     private Bodies() {}
 
     static byte[] encodeRows(List<Row> rows) {
-        ByteWriter out = new ByteWriter().varint(VERSION).varint(rows.size());
+        FrameWriter out = new FrameWriter().varint(VERSION).varint(rows.size());
         for (Row row : rows) {
             out.text(row.key()).varint(row.replace() ? REPLACE : 0).varint(row.size());
             for (int i = 0; i < row.size(); i++) {
@@ -26,7 +26,7 @@ final class Bodies {
         return out.toBytes();
     }
 
-    static List<Row> decodeRows(ByteReader in) throws ProtocolException {
+    static List<Row> decodeRows(FrameReader in) throws ProtocolException {
         List<Row> rows = new ArrayList<>();
         for (int count = start(in); count > 0; count--) {
             rows.add(decodeRow(in));
@@ -35,7 +35,7 @@ final class Bodies {
         return rows;
     }
 
-    private static Row decodeRow(ByteReader in) throws ProtocolException {
+    private static Row decodeRow(FrameReader in) throws ProtocolException {
         String key = in.text(in.count(1));
         boolean replace = (in.fixed(1) & REPLACE) != 0;
         int size = in.count(ITEM_BYTES_MIN);
@@ -47,32 +47,32 @@ final class Bodies {
             offsets[i] = in.varint(Long.MAX_VALUE);
             held[i] = (in.fixed(1) & HELD) != 0;
             if (i > 0 && queueIds[i] <= queueIds[i - 1]) {
-                throw ByteReader.malformed("the queue ids of a row do not ascend");
+                throw FrameReader.malformed("the queue ids of a row do not ascend");
             }
         }
         return new Row(key, replace, queueIds, offsets, held);
     }
 
     /** @param sent the request's rows, which the rejections refer to by index */
-    static List<Rejection> decodeRejections(ByteReader in, List<Row> sent) throws ProtocolException {
-        List<Rejection> rejections = new ArrayList<>();
+    static List<RejectedOffset> decodeRejections(FrameReader in, List<Row> sent) throws ProtocolException {
+        List<RejectedOffset> rejections = new ArrayList<>();
         String reason = "";
         for (int count = start(in); count > 0; count--) {
             Row row = sent.get((int) in.varint(sent.size() - 1));
             int queueId = (int) (in.varint(Integer.MAX_VALUE + 1L) - 1);
             String own = in.text(in.count(1));
             reason = own.isEmpty() ? reason : own;
-            rejections.add(new Rejection(row.key(), queueId, reason));
+            rejections.add(new RejectedOffset(row.key(), queueId, reason));
         }
         in.requireEnd();
         return rejections;
     }
 
     /** Checks the version and returns the number of items. */
-    private static int start(ByteReader in) throws ProtocolException {
+    private static int start(FrameReader in) throws ProtocolException {
         int version = in.fixed(1);
         if (version != VERSION) {
-            throw ByteReader.malformed("the body has version " + version + ", expected " + VERSION);
+            throw FrameReader.malformed("the body has version " + version + ", expected " + VERSION);
         }
         return in.count(ITEM_BYTES_MIN);
     }

@@ -58,15 +58,15 @@ final class Cluster {
     private long pauseMillis;
 
     // Guarded by this.
-    private final LeaderSearch search;
+    private final LeaderLookup search;
     private int connectionsOpened;
     private @Nullable NodeSocket node;
     private boolean movedToLeader;
     private @Nullable Race<?> inFlight;
     private boolean closed;
 
-    /** {@link LeaderSearch} describes {@code question}. */
-    Cluster(PluginSettings settings, @Nullable ClusterGuard guard, Supplier<Request> question) {
+    /** {@link LeaderLookup} describes {@code question}. */
+    Cluster(PluginSettings settings, @Nullable ClusterGuard guard, Supplier<RequestFrame> question) {
         this.settings = settings;
         this.guard = guard;
         firstServer = ThreadLocalRandom.current().nextInt(settings.servers.size());
@@ -74,17 +74,17 @@ final class Cluster {
         boolean isAddress =
                 IP_ADDRESS.matcher(settings.servers.get(0).getHostString()).matches();
         contenders = Math.max(isAddress ? 1 : 2, settings.servers.size());
-        search = new LeaderSearch(this::connection, question, System::nanoTime);
+        search = new LeaderLookup(this::connection, question, System::nanoTime);
     }
 
     /** @param waitMillis how long the node may delay its response on purpose */
-    <T> T call(Request request, int waitMillis, Decoder<T> decoder) throws IOException {
+    <T> T call(RequestFrame request, int waitMillis, Decoder<T> decoder) throws IOException {
         long timeoutMillis = (long) settings.requestTimeoutMillis + waitMillis;
         return exchange(request, timeoutMillis, timeoutMillis, decoder);
     }
 
     /** Like {@link #call}, but gives a silent node up sooner. A response that has begun to arrive gets the whole timeout. */
-    <T> T poll(Request request, int waitMillis, Decoder<T> decoder) throws IOException {
+    <T> T poll(RequestFrame request, int waitMillis, Decoder<T> decoder) throws IOException {
         // At a large site, the slaves that left a slow node would overload the next one, where each must list its rows
         // again.
         int silenceMillis = pauseMillis > 0 ? settings.requestTimeoutMillis : POLL_SILENCE_MILLIS;
@@ -104,7 +104,7 @@ final class Cluster {
     }
 
     /** Makes a small read, which further nodes get too while the current node is silent. */
-    <T> T read(Supplier<Request> request, Decoder<T> decoder) throws IOException {
+    <T> T read(Supplier<RequestFrame> request, Decoder<T> decoder) throws IOException {
         int timeoutMillis = settings.requestTimeoutMillis;
         Race.Attempt<Response> winner =
                 race(contenders, each -> each.send(request.get()), System.nanoTime(), timeoutMillis, timeoutMillis);
@@ -115,7 +115,7 @@ final class Cluster {
     }
 
     /** Like {@link #call}, but looks for the leader if a follower responds. */
-    <T> T write(Request request, Decoder<T> decoder) throws IOException {
+    <T> T write(RequestFrame request, Decoder<T> decoder) throws IOException {
         boolean atLeader = moveToLeader() && wasQuick;
         long startNanos = System.nanoTime();
         wasQuick = false;
@@ -139,7 +139,7 @@ final class Cluster {
 
     /** Changes to the leader if the search has found it. Returns whether the current connection was found that way. */
     private synchronized boolean moveToLeader() {
-        LeaderSearch.Probe found = search.poll();
+        LeaderLookup.Probe found = search.poll();
         if (found != null) {
             disconnect();
             node = found.node;
@@ -161,7 +161,7 @@ final class Cluster {
         search.pause();
     }
 
-    private <T> T exchange(Request request, long timeoutMillis, long silenceMillis, Decoder<T> decoder)
+    private <T> T exchange(RequestFrame request, long timeoutMillis, long silenceMillis, Decoder<T> decoder)
             throws IOException {
         long startNanos = System.nanoTime();
         if (!isConnected()) {

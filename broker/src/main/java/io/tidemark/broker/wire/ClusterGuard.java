@@ -84,7 +84,7 @@ public final class ClusterGuard {
      *
      * @throws RejectedException if the node does not belong to the chosen cluster
      */
-    synchronized void require(String server, NodeIdentity node) throws IOException {
+    synchronized void require(String server, NodeDescription node) throws IOException {
         if (node.clusterId.equals(choice.clusterId)) {
             surveyAfter(pauseNanos);
             return;
@@ -188,7 +188,7 @@ public final class ClusterGuard {
         notifyAll();
     }
 
-    private static String whyUnused(String server, NodeIdentity node, ClusterChoice choice) {
+    private static String whyUnused(String server, NodeDescription node, ClusterChoice choice) {
         if (choice.clusterId.isEmpty()) {
             return server + " has clusterId=" + node.clusterId + ", but no Tidemark cluster has the most nodes in"
                     + " tidemarkServers, so the plug-in uses none; list only the nodes of one cluster";

@@ -57,8 +57,8 @@ public enum Diagnosis {
             "Run 'tidemark cluster status'. Start the nodes that are down, or form the cluster if it is new."),
     BUSY("Tidemark is overloaded", "Check the nodes' disks and CPU, and the account's limits."),
     TOO_OLD(
-            "the server is a node of a release before " + NodeIdentity.OLDEST_SUPPORTED + ", or no Tidemark node",
-            "Upgrade the nodes to " + NodeIdentity.OLDEST_SUPPORTED
+            "the server is a node of a release before " + NodeDescription.OLDEST_SUPPORTED + ", or no Tidemark node",
+            "Upgrade the nodes to " + NodeDescription.OLDEST_SUPPORTED
                     + " first, or stop all nodes and start the new ones. Or correct tidemarkServers."),
     OTHER("the request fails", "Check tidemarkServers, the broker's account and the network.");
 

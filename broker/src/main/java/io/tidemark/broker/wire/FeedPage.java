@@ -8,7 +8,7 @@ public final class FeedPage {
     public static final long NO_REVISION = -1;
 
     public final long revision;
-    public final Claim claim;
+    public final MasterClaim claim;
 
     /** The whole content of each row that has changed. A row without positions was deleted. */
     public final List<Row> rows;
@@ -16,7 +16,7 @@ public final class FeedPage {
     /** Whether changes are missing, so that the caller must list all rows, and then follow from {@link #revision}. */
     public final boolean relist;
 
-    public FeedPage(long revision, Claim claim, List<Row> rows, boolean relist) {
+    public FeedPage(long revision, MasterClaim claim, List<Row> rows, boolean relist) {
         this.revision = revision;
         this.claim = claim;
         this.rows = rows;

@@ -21,14 +21,14 @@ public final class NodeProbe {
     public final String server;
 
     private final NodeSocket socket;
-    private final CompletableFuture<NodeIdentity> result;
+    private final CompletableFuture<NodeDescription> result;
     private final long endNanos;
 
     // Written by the socket's thread.
     private volatile int addresses = 1;
     private volatile String address = "";
 
-    private @Nullable NodeIdentity node;
+    private @Nullable NodeDescription node;
     private @Nullable Diagnosis failure;
     private String details = "";
 
@@ -62,15 +62,15 @@ public final class NodeProbe {
         return all;
     }
 
-    private NodeIdentity ask(String brokerName, int index) throws IOException {
+    private NodeDescription ask(String brokerName, int index) throws IOException {
         InetAddress[] resolved = socket.resolve();
         addresses = Math.min(resolved.length, Survey.ADDRESSES_PER_NAME_MAX);
         address = resolved[index % resolved.length].getHostAddress();
-        NodeIdentity found = NodeIdentity.decode(socket.call(NodeIdentity.request(brokerName)), server);
+        NodeDescription found = NodeDescription.decode(socket.call(NodeDescription.request(brokerName)), server);
         if (!found.hasLeader) {
             throw new RejectedException("UNAVAILABLE", server + ": the node has no leader");
         }
-        socket.call(TidemarkConnection.request(TidemarkConnection.DESCRIBE_CLAIM, brokerName));
+        socket.call(ClusterConnection.request(ClusterConnection.DESCRIBE_CLAIM, brokerName));
         return found;
     }
 

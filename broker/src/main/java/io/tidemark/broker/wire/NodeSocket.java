@@ -1,8 +1,8 @@
 package io.tidemark.broker.wire;
 
-import io.tidemark.broker.settings.Account;
+import io.tidemark.broker.settings.SigningAccount;
 import io.tidemark.broker.settings.PluginSettings;
-import io.tidemark.broker.settings.TlsSettings;
+import io.tidemark.broker.settings.PluginTls;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -46,7 +46,7 @@ final class NodeSocket {
     private final @Nullable ClusterGuard guard;
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final ExecutorService thread;
-    private volatile @Nullable NodeIdentity identity;
+    private volatile @Nullable NodeDescription identity;
     private volatile boolean resolving;
     private volatile boolean reached;
     private volatile boolean connected;
@@ -99,7 +99,7 @@ final class NodeSocket {
 
     /** Returns the id of the node's cluster, or "" if the node has not been asked. */
     String clusterId() {
-        NodeIdentity node = identity;
+        NodeDescription node = identity;
         return node == null ? "" : node.clusterId;
     }
 
@@ -117,13 +117,13 @@ final class NodeSocket {
     }
 
     /** Connects if necessary, sends the request and reads its response. An error response fails the future. */
-    CompletableFuture<Response> send(Request request) {
+    CompletableFuture<Response> send(RequestFrame request) {
         receiving = false;
         return submit(() -> call(request));
     }
 
     /** Like {@link #send}, but blocks. Only for a task on the I/O thread. */
-    Response call(Request request) throws IOException {
+    Response call(RequestFrame request) throws IOException {
         return exchange(session(), request);
     }
 
@@ -151,7 +151,7 @@ final class NodeSocket {
         }
         if (guard != null) {
             if (identity == null) {
-                identity = NodeIdentity.decode(exchange(session, NodeIdentity.request(guard.brokerName)), name());
+                identity = NodeDescription.decode(exchange(session, NodeDescription.request(guard.brokerName)), name());
             }
             guard.require(name(), identity);
         }
@@ -159,8 +159,8 @@ final class NodeSocket {
         return session;
     }
 
-    private Response exchange(Session session, Request request) throws IOException {
-        Account account = settings.account;
+    private Response exchange(Session session, RequestFrame request) throws IOException {
+        SigningAccount account = settings.account;
         if (account != null) {
             request.sign(account.name, session.isAccepted ? account.acceptedSecretKey() : session.secretKey);
         }
@@ -196,8 +196,8 @@ final class NodeSocket {
         socket.setTcpNoDelay(true);
         dial(new InetSocketAddress(addresses[round % addresses.length], server.getPort()));
         reached = true;
-        TlsSettings tls = settings.tls;
-        Account account = settings.account;
+        PluginTls tls = settings.tls;
+        SigningAccount account = settings.account;
         return new Session(tls == null ? socket : handshake(tls), account == null ? "" : account.readSecretKey());
     }
 
@@ -218,7 +218,7 @@ final class NodeSocket {
         }
     }
 
-    private Socket handshake(TlsSettings tls) throws IOException {
+    private Socket handshake(PluginTls tls) throws IOException {
         SSLSocket secure = (SSLSocket) tls.readContext()
                 .getSocketFactory()
                 .createSocket(socket, server.getHostString(), server.getPort(), true);

@@ -28,7 +28,7 @@ public final class QueueReport {
     private static final int FILTERED = 2;
 
     /** The nodes' limit, less the version, the flags, the counts and the frame of the details. */
-    private static final int BYTES_MAX = (4 << 20) - 19 * ByteWriter.VARINT_BYTES_MAX;
+    private static final int BYTES_MAX = (4 << 20) - 19 * FrameWriter.VARINT_BYTES_MAX;
 
     private static final int ELEMENTS_MAX = 500_000;
     private static final int QUEUE_BYTES_MAX = 21;
@@ -60,7 +60,7 @@ public final class QueueReport {
     private boolean resetsOnServer;
 
     /** The encoded topics and groups; null unless they were added and fit. */
-    private @Nullable ByteWriter catalog;
+    private @Nullable FrameWriter catalog;
 
     /** Counted from 1. */
     private final Map<QueueClient, Integer> clientNumbers = new HashMap<>();
@@ -73,10 +73,10 @@ public final class QueueReport {
 
     /** A list of named elements. */
     private static final class Section {
-        final ByteWriter out = new ByteWriter();
+        final FrameWriter out = new FrameWriter();
         int count;
 
-        ByteWriter add(String name) {
+        FrameWriter add(String name) {
             count++;
             return out.text(name);
         }
@@ -223,7 +223,7 @@ public final class QueueReport {
      * @param groups null if the broker creates a group for any consumer
      */
     public void catalog(Map<String, Integer> queues, @Nullable Set<String> groups) {
-        ByteWriter out = new ByteWriter().varint(queues.size());
+        FrameWriter out = new FrameWriter().varint(queues.size());
         queues.forEach((topic, count) -> out.text(topic).varint(count));
         out.varint(groups == null ? 0 : 1);
         if (groups != null) {
@@ -249,7 +249,7 @@ public final class QueueReport {
 
     /** The details are the name of a topic without queues. */
     public byte[] encode() {
-        ByteWriter name = new ByteWriter().varint(DETAILS_MARK).varint(detailsTruncated ? TRUNCATED : 0);
+        FrameWriter name = new FrameWriter().varint(DETAILS_MARK).varint(detailsTruncated ? TRUNCATED : 0);
         boolean hasTurns = turns.count + workers.count + resets.count > 0 || catalog != null;
         Section last =
                 hasTurns ? workers : reads.count + filters.count > 0 ? filters : causes.count > 0 ? causes : detailRows;
@@ -265,7 +265,7 @@ public final class QueueReport {
         if (catalog != null) {
             name.append(catalog);
         }
-        ByteWriter out = new ByteWriter().varint(VERSION).varint(truncated ? TRUNCATED : 0);
+        FrameWriter out = new FrameWriter().varint(VERSION).varint(truncated ? TRUNCATED : 0);
         out.varint(topics.count + 1).varint(name.size()).append(name).varint(0);
         return out.append(topics.out).varint(rows.count).append(rows.out).toBytes();
     }
@@ -284,7 +284,7 @@ public final class QueueReport {
 
     /** Whether a named element fits, with four numbers of its own and so many further elements and bytes. */
     private boolean fits(int nameLength, int count, long moreBytes, int divisor) {
-        long bytes = 3L * nameLength + 4 * ByteWriter.VARINT_BYTES_MAX + moreBytes;
+        long bytes = 3L * nameLength + 4 * FrameWriter.VARINT_BYTES_MAX + moreBytes;
         for (Section section : details) {
             bytes += section.out.size();
         }

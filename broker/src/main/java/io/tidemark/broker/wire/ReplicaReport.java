@@ -53,7 +53,7 @@ public final class ReplicaReport {
         }
     }
 
-    private final ByteWriter out = new ByteWriter();
+    private final FrameWriter out = new FrameWriter();
 
     /**
      * Encodes a report. Texts and lists are cut to what nodes accept.
@@ -68,7 +68,7 @@ public final class ReplicaReport {
             Forecast forecast,
             String link,
             List<Peer> peers,
-            List<Uncovered> uncovered,
+            List<UncoveredKind> uncovered,
             Map<String, Boolean> neighbours,
             List<String> settings) {
         out.varint(VERSION);
@@ -132,7 +132,7 @@ public final class ReplicaReport {
         list(forecast.skippedGroups, this::name);
     }
 
-    private void write(Uncovered uncovered) {
+    private void write(UncoveredKind uncovered) {
         name(uncovered.kind);
         sentence(uncovered.description);
         sentence(uncovered.remedy);
@@ -147,7 +147,7 @@ public final class ReplicaReport {
         elements.subList(0, count).forEach(writer);
     }
 
-    private ByteWriter name(String name) {
+    private FrameWriter name(String name) {
         return out.text(Texts.printable(name, NAME_LENGTH_MAX));
     }
 

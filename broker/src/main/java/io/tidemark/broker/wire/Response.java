@@ -18,21 +18,21 @@ final class Response {
     private final int code;
     private final String remark;
     private final Map<String, String> fields = new HashMap<>();
-    private final ByteReader body;
+    private final FrameReader body;
 
-    private Response(ByteReader frame, int opaque) throws ProtocolException {
+    private Response(FrameReader frame, int opaque) throws ProtocolException {
         int typeAndLength = frame.fixed(4);
-        if (typeAndLength >>> 24 != Request.BINARY_HEADER) {
-            throw ByteReader.malformed("the header is not binary; check that this is a Tidemark node's listenPort");
+        if (typeAndLength >>> 24 != RequestFrame.BINARY_HEADER) {
+            throw FrameReader.malformed("the header is not binary; check that this is a Tidemark node's listenPort");
         }
-        ByteReader header = frame.slice(typeAndLength & 0xff_ffff);
+        FrameReader header = frame.slice(typeAndLength & 0xff_ffff);
         code = header.fixed(2);
         header.slice(3); // language and version
         if (header.fixed(4) != opaque || (header.fixed(4) & RESPONSE_FLAG) == 0) {
-            throw ByteReader.malformed("the frame does not respond to the request");
+            throw FrameReader.malformed("the frame does not respond to the request");
         }
         remark = header.text(header.fixed(4));
-        ByteReader extFields = header.slice(header.fixed(4));
+        FrameReader extFields = header.slice(header.fixed(4));
         while (extFields.remaining() > 0 && fields.size() < FIELDS_MAX) {
             fields.put(extFields.text(extFields.fixed(2)), extFields.text(extFields.fixed(4)));
         }
@@ -44,12 +44,12 @@ final class Response {
     static Response read(DataInputStream in, int opaque) throws IOException {
         int length = in.readInt();
         if (length < 4 || length > FRAME_BYTES_MAX - 4) {
-            throw ByteReader.malformed("the frame's length is " + length
+            throw FrameReader.malformed("the frame's length is " + length
                     + "; check that this is a Tidemark node's listenPort, and check tidemarkTls");
         }
         byte[] frame = new byte[length];
         in.readFully(frame);
-        return new Response(new ByteReader(frame), opaque);
+        return new Response(new FrameReader(frame), opaque);
     }
 
     /** @throws RejectedException if this is an error response; its message names {@code server} */
@@ -87,7 +87,7 @@ final class Response {
     String text(String name) throws ProtocolException {
         String value = fields.get(name);
         if (value == null) {
-            throw ByteReader.malformed("the field " + name + " is missing");
+            throw FrameReader.malformed("the field " + name + " is missing");
         }
         return value;
     }
@@ -101,7 +101,7 @@ final class Response {
         try {
             return Long.parseLong(text(name));
         } catch (NumberFormatException e) {
-            throw ByteReader.malformed("the field " + name + " is not a number");
+            throw FrameReader.malformed("the field " + name + " is not a number");
         }
     }
 
@@ -118,7 +118,7 @@ final class Response {
         return flag("follower");
     }
 
-    ByteReader body() {
+    FrameReader body() {
         return body;
     }
 }

@@ -63,20 +63,20 @@ final class Survey {
     }
 
     /** Runs on the socket's thread. */
-    private NodeIdentity ask(NodeSocket socket, InetSocketAddress server, int address) throws IOException {
+    private NodeDescription ask(NodeSocket socket, InetSocketAddress server, int address) throws IOException {
         if (address + 1 < Math.min(socket.resolve().length, ADDRESSES_PER_NAME_MAX)) {
             start(server, address + 1);
         }
-        NodeIdentity node = NodeIdentity.decode(socket.call(NodeIdentity.request(brokerName)), socket.name());
+        NodeDescription node = NodeDescription.decode(socket.call(NodeDescription.request(brokerName)), socket.name());
         record(socket, node, false);
         if (node.hasLeader) {
-            Response claim = socket.call(TidemarkConnection.request(TidemarkConnection.DESCRIBE_CLAIM, brokerName));
+            Response claim = socket.call(ClusterConnection.request(ClusterConnection.DESCRIBE_CLAIM, brokerName));
             record(socket, node, claim.number("token") != 0 && isOwnAddress.test(claim.text("owner")));
         }
         return node;
     }
 
-    private synchronized void record(NodeSocket socket, NodeIdentity node, boolean hasOwnClaim) {
+    private synchronized void record(NodeSocket socket, NodeDescription node, boolean hasOwnClaim) {
         if (votes.isEmpty()) {
             endNanos = System.nanoTime() + GRACE_NANOS;
             notifyAll();

@@ -15,13 +15,13 @@ public interface Tidemark extends Closeable {
     String clusterId();
 
     /** Reads the broker's claim. */
-    Claim describeClaim() throws IOException;
+    MasterClaim describeClaim() throws IOException;
 
     /** Replaces the claim if its token is {@code previousToken} and its epoch is at most {@code epoch}. */
     void claim(long previousToken, long epoch, String owner, long session, boolean acting) throws IOException;
 
     /** Writes as the broker's master, and returns the positions that were left out. */
-    List<Rejection> write(Write write) throws IOException;
+    List<RejectedOffset> write(Write write) throws IOException;
 
     /**
      * Whether the node has confirmed that the last {@link #write} crossed no unseen change, and so lost no row. A node does that only
@@ -30,7 +30,7 @@ public interface Tidemark extends Closeable {
     boolean isLastWriteConfirmed();
 
     /** Moves positions forward unless the master has written since {@code sequence}, and returns those left out. */
-    List<Rejection> advance(long token, long sequence, List<Row> rows) throws IOException;
+    List<RejectedOffset> advance(long token, long sequence, List<Row> rows) throws IOException;
 
     /** Reads the page of rows that follows the key {@code after}, or the first page if it is empty. */
     RowPage list(String after) throws IOException;

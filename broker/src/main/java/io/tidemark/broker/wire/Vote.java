@@ -5,12 +5,12 @@ final class Vote {
     /** The entry of {@code tidemarkServers} that led to the node, as host:port. */
     final String server;
 
-    final NodeIdentity node;
+    final NodeDescription node;
 
     /** Whether this broker or its master owns the claim there. Another cluster can have a broker of the same name. */
     final boolean hasOwnClaim;
 
-    Vote(String server, NodeIdentity node, boolean hasOwnClaim) {
+    Vote(String server, NodeDescription node, boolean hasOwnClaim) {
         this.server = server;
         this.node = node;
         this.hasOwnClaim = hasOwnClaim;

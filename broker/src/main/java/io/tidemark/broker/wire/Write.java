@@ -22,7 +22,7 @@ public class Write {
     /** Number of the broker's positions that Tidemark rejected. Stored only with a mark. */
     public final long skipped;
 
-    /** Text that replaces the claim's {@link Claim#lineage}; "" for none. */
+    /** Text that replaces the claim's {@link MasterClaim#lineage}; "" for none. */
     public final String lineage;
     /** The rows to write; may be empty. */
     public final List<Row> rows;

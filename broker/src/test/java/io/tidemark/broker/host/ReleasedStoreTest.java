@@ -16,7 +16,7 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.OwnStore;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.testkit.Fixture;
@@ -142,9 +142,9 @@ class ReleasedStoreTest {
         return rows;
     }
 
-    private static Claim claimInTidemark(Fixture fixture) throws IOException {
+    private static MasterClaim claimInTidemark(Fixture fixture) throws IOException {
         JsonNode claim = fixture.backup().requiredAt("/tidemark/claims/broker-a");
-        return new Claim(
+        return new MasterClaim(
                 claim.required("token").asLong(),
                 claim.required("epoch").asLong(),
                 claim.required("session").asLong(),

@@ -126,7 +126,7 @@ class InstallerTest {
     void restartIsDueUntilTheBrokerHasTheJarOpen() throws IOException, Refusal {
         Files.writeString(
                 conf,
-                new Request(List.of("home=" + home, "servers=a:1"))
+                new InstallArguments(List.of("home=" + home, "servers=a:1"))
                         .applyTo(BrokerConf.read(conf), "full")
                         .raw());
         Path jar = Files.copy(home.resolve("tidemark-broker-1.jar"), home.resolve("lib/tidemark-broker-1.jar"));

@@ -9,7 +9,7 @@ import io.tidemark.broker.wire.RepeatCount;
 import io.tidemark.broker.wire.ReplicaReport.Identity;
 import io.tidemark.broker.wire.ReplicaSink;
 import io.tidemark.broker.wire.Retirements;
-import io.tidemark.broker.wire.Uncovered;
+import io.tidemark.broker.wire.UncoveredKind;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class ReplicaReporterTest {
     private boolean isNodeDown;
     private long retiredMillis = -1;
 
-    private final class Surroundings implements Coverage, Replication, ReplicaSink, PluginLog {
+    private final class Surroundings implements UncoveredFinder, Replication, ReplicaSink, PluginLog {
         @Override
         public void sample(long nowMillis) {
             if (isRocketMqUnknown) {
@@ -45,7 +45,7 @@ class ReplicaReporterTest {
         }
 
         @Override
-        public List<Uncovered> uncovered(boolean servesConsumers) {
+        public List<UncoveredKind> uncovered(boolean servesConsumers) {
             sample(0);
             return servesConsumers ? List.of(Gap.BROADCASTING.foundIn(groups, -1)) : List.of();
         }

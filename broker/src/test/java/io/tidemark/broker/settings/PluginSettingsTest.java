@@ -302,7 +302,7 @@ class PluginSettingsTest {
 
     @ParameterizedTest
     @EnumSource
-    void everySettingIsDocumented(Setting setting) {
+    void everySettingIsDocumented(PluginSetting setting) {
         assertThat(Path.of("../docs/reference/broker-settings.md"))
                 .content(UTF_8)
                 .contains("| `" + setting.key + "` |");

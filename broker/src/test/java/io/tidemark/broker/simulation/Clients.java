@@ -8,7 +8,7 @@ import io.tidemark.broker.sync.port.DelayLevels;
 import io.tidemark.broker.sync.port.Sender;
 import io.tidemark.broker.sync.reset.Resets;
 import io.tidemark.broker.sync.table.AdminChanges;
-import io.tidemark.broker.sync.table.CommitListener;
+import io.tidemark.broker.sync.table.DurabilityListener;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.WaitingCommit;
 import io.tidemark.broker.wire.AdminCommand;
@@ -179,7 +179,7 @@ final class Clients {
     }
 
     /** The response to a synchronous commit. */
-    private final class Response implements CommitListener {
+    private final class Response implements DurabilityListener {
         private final Position position;
 
         /** Tidemark's offset at the moment of a success. */

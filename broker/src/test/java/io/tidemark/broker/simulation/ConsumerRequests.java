@@ -2,7 +2,7 @@ package io.tidemark.broker.simulation;
 
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.FakeConsumers;
-import io.tidemark.broker.sync.OffsetQuery;
+import io.tidemark.broker.sync.PendingQuery;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.Sender;
@@ -51,7 +51,7 @@ record ConsumerRequests(SimulatedBroker broker) {
     }
 
     void query(Client client, Position position, LongConsumer response) {
-        OffsetQuery query = plugin().events().query(position.row(), position.queueId());
+        PendingQuery query = plugin().events().query(position.row(), position.queueId());
         Runnable serve = () -> {
             Long served = query.offset();
             plugin().events().resets().query(Sender.ofQuery(client), position.row(), position.queueId(), served);

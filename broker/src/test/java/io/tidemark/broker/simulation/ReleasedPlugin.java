@@ -2,7 +2,7 @@ package io.tidemark.broker.simulation;
 
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.table.RowNames;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
@@ -50,7 +50,7 @@ final class ReleasedPlugin {
         boolean servedOwnOffsets = sequence++ > 0;
         Tables.put(broker.tables.own, MARK, Math.max(environment.wallMillis(), mark() + 1));
         try {
-            Claim claim = tidemark.describeClaim();
+            MasterClaim claim = tidemark.describeClaim();
             if (claim.session != session) {
                 tidemark.claim(claim.token, epoch, broker.address(), session, false);
                 claim = tidemark.describeClaim();

@@ -14,7 +14,7 @@ import io.tidemark.table.command.ForgetBroker;
 import io.tidemark.table.command.NoteBroker;
 import io.tidemark.table.command.ResetOffsets;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
@@ -245,7 +245,7 @@ final class SimulatedTidemark {
                 reach(null);
                 observation = kind.equals("resumed") ? observation + "; " + text : text;
             } else if (!losesNotices) {
-                propose(new NoteBroker(BROKER, new Notice(kind, text, millis.getAsLong())));
+                propose(new NoteBroker(BROKER, new StoredNotice(kind, text, millis.getAsLong())));
                 broker.hasSentNotice = true;
             }
         }

@@ -49,17 +49,17 @@ final class FakeHost implements HostBroker {
     }
 
     @Override
-    public long queueEnd(Position position) {
+    public long queueEnd(GroupQueue position) {
         return end;
     }
 
     @Override
-    public long storeMillis(Position position, long offset) {
+    public long storeMillis(GroupQueue position, long offset) {
         return 1_000 + offset;
     }
 
     @Override
-    public long clamp(Position position, long offset, long logPosition) {
+    public long clamp(GroupQueue position, long offset, long logPosition) {
         return Math.min(offset, Math.min(end, logPosition));
     }
 
@@ -78,7 +78,7 @@ final class FakeHost implements HostBroker {
     }
 
     @Override
-    public boolean hasOffset(Position position) {
+    public boolean hasOffset(GroupQueue position) {
         return hasOffset;
     }
 
@@ -88,7 +88,7 @@ final class FakeHost implements HostBroker {
     }
 
     @Override
-    public boolean isLocked(Position position) {
+    public boolean isLocked(GroupQueue position) {
         return locked;
     }
 }

@@ -162,7 +162,7 @@ class NoCauseTest extends SurvivorsFixture {
     @Test
     void consumerThatAppearsAfterTheWatch() {
         promoteAndGrowTo(600);
-        pass(Watch.OPEN_NANOS);
+        pass(SurvivorSearch.OPEN_NANOS);
         assertThat(survivors.isIdle()).isTrue();
         assertThat(consumer.push(500, 500)).isEqualTo(SERVED);
     }

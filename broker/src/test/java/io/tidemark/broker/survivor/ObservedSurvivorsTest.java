@@ -56,7 +56,7 @@ class ObservedSurvivorsTest extends SurvivorsFixture {
     private void skip(String topic, String group, int queues) {
         Client client = new Client("a", "a@1");
         for (int queueId = 0; queueId < queues; queueId++) {
-            assertThat(survivors.pull(client, new Position(topic, group, queueId), new Pull(500, 500, false)))
+            assertThat(survivors.pull(client, new GroupQueue(topic, group, queueId), new Pull(500, 500, false)))
                     .isNull();
         }
     }

@@ -73,7 +73,7 @@ class SendingBackTest extends SurvivorsFixture {
         survivor.push(500, 350);
         pass(WatchedPosition.STALL_NANOS_MAX);
         assertThat(survivor.push(500, 350)).isEqualTo("wait at 500");
-        pass(Watch.OPEN_NANOS);
+        pass(SurvivorSearch.OPEN_NANOS);
         assertThat(survivor.push(500, 350)).isEqualTo("continue at 400");
     }
 
@@ -107,7 +107,7 @@ class SendingBackTest extends SurvivorsFixture {
         promoteAndGrowTo(600);
         survivor.commit(500);
         host.slaves.add(new FakeHost.Slave(400, 600));
-        pass(Watch.OPEN_NANOS);
+        pass(SurvivorSearch.OPEN_NANOS);
         assertThat(survivors.isIdle()).isFalse();
         assertThat(survivor.commit(500)).isEqualTo(400);
         assertThat(survivor.push(500, 500)).isEqualTo("continue at 400, commit 400");

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Two brokers with one queue, and one consumer that behaves like RocketMQ's clients. A seed decides the order of all their steps. */
 final class SurvivorModel {
-    private static final Position POSITION = SurvivorsFixture.POSITION;
+    private static final GroupQueue POSITION = SurvivorsFixture.POSITION;
     private static final int STEPS = 60;
     private static final int PULL_SIZE = 4;
 
@@ -60,7 +60,7 @@ final class SurvivorModel {
     }
 
     private final class Client {
-        final Map<Replica, Connection> connections = new HashMap<>();
+        final Map<Replica, ClientConnection> connections = new HashMap<>();
         final TreeMap<Long, Integer> cache = new TreeMap<>();
         Replica route = master;
         /** Where a pull waits for messages, and whether that broker was master when it arrived. */
@@ -71,8 +71,8 @@ final class SurvivorModel {
         long next;
         long committed;
 
-        Connection to(Replica replica) {
-            return connections.computeIfAbsent(replica, first -> new Connection("client", false) {
+        ClientConnection to(Replica replica) {
+            return connections.computeIfAbsent(replica, first -> new ClientConnection("client", false) {
                 @Override
                 protected boolean isOpen() {
                     return connections.containsValue(this);
@@ -241,6 +241,6 @@ final class SurvivorModel {
         skipped += (int) master.log.stream().filter(processed::add).count();
         replicate();
         hasLostTail = false;
-        pass(Watch.LONG_POLL_NANOS);
+        pass(SurvivorSearch.LONG_POLL_NANOS);
     }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A slave whose queue ends at 400. Its master has served up to 500. */
 abstract class SurvivorsFixture {
-    static final Position POSITION = new Position("orders", "billing", 0);
+    static final GroupQueue POSITION = new GroupQueue("orders", "billing", 0);
     static final String SERVED = "served";
 
     final FakeHost host = new FakeHost();
@@ -36,7 +36,7 @@ abstract class SurvivorsFixture {
     }
 
     /** A connection, which returns each response as text. */
-    final class Client extends Connection {
+    final class Client extends ClientConnection {
         @Nullable
         String id;
 

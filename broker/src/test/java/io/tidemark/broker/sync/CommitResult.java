@@ -1,9 +1,9 @@
 package io.tidemark.broker.sync;
 
-import io.tidemark.broker.sync.table.CommitListener;
+import io.tidemark.broker.sync.table.DurabilityListener;
 
 /** The result of a synchronous commit: "", "durable", or the remark of its error. */
-final class CommitResult implements CommitListener {
+final class CommitResult implements DurabilityListener {
     volatile String text = "";
 
     @Override

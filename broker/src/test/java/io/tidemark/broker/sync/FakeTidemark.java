@@ -6,7 +6,7 @@ import static io.tidemark.table.Claim.UNSEEN_CHANGES_MAX;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.FeedPage;
 import io.tidemark.broker.wire.RejectedException;
-import io.tidemark.broker.wire.Rejection;
+import io.tidemark.broker.wire.RejectedOffset;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.TableConnection;
@@ -222,7 +222,7 @@ public final class FakeTidemark {
         }
 
         @Override
-        public List<Rejection> write(Write write) throws IOException {
+        public List<RejectedOffset> write(Write write) throws IOException {
             synchronized (FakeTidemark.this) {
                 return receive(write);
             }
@@ -238,7 +238,7 @@ public final class FakeTidemark {
             return pauseMillis;
         }
 
-        private List<Rejection> receive(Write write) throws IOException {
+        private List<RejectedOffset> receive(Write write) throws IOException {
             if (write.mayWait && postponedMillis > 0) {
                 throw new RejectedException("BUSY", "overloaded", postponedMillis);
             }
@@ -263,14 +263,14 @@ public final class FakeTidemark {
             return deliver(write);
         }
 
-        private List<Rejection> deliver(Write write) throws IOException {
+        private List<RejectedOffset> deliver(Write write) throws IOException {
             countWrite();
             List<String> caused = eventsOf(write);
             List<Row> admitted = new ArrayList<>(write.rows);
             boolean rejects = admitted.removeIf(row -> row.key().equals(rejectedRow));
             writeRows(write, admitted);
             events.addAll(caused);
-            return rejects ? List.of(new Rejection(rejectedRow, -1, "the table is full")) : List.of();
+            return rejects ? List.of(new RejectedOffset(rejectedRow, -1, "the table is full")) : List.of();
         }
 
         @Override

@@ -44,7 +44,7 @@ class ReplicatorTest {
         return pass(replicator.events().query(ROW, 0));
     }
 
-    private CompletableFuture<String> pass(OffsetQuery query) {
+    private CompletableFuture<String> pass(PendingQuery query) {
         CompletableFuture<String> result = new CompletableFuture<>();
         DelayedRequest request = new DelayedRequest() {
             @Override
@@ -204,7 +204,7 @@ class ReplicatorTest {
         broker.role = Role.SLAVE;
         replicator.tick();
         tidemark.set(ROW, 0, 80);
-        OffsetQuery query = replicator.events().query(ROW, 0);
+        PendingQuery query = replicator.events().query(ROW, 0);
         if (hasPassed) {
             stepUntil(replicator, pass(query)::isDone);
         }

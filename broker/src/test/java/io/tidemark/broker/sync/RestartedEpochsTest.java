@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Status.State;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.table.Claimant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -86,7 +86,7 @@ class RestartedEpochsTest extends TermFixture {
     @ValueSource(longs = {0, 1, 56})
     void theNodesReadTheEpochThatASessionCarries(long epoch) {
         for (long random : new long[] {0, -1}) {
-            Claimant claimant = new Claimant(57, "second:10911", Claim.sessionWithEpoch(epoch, random), false);
+            Claimant claimant = new Claimant(57, "second:10911", MasterClaim.sessionWithEpoch(epoch, random), false);
             assertThat(claimant.masterEpoch()).isEqualTo(epoch);
         }
         assertThat(new Claimant(57, "second:10911", 1L << 62, false).masterEpoch())

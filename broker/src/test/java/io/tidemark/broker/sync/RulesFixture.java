@@ -9,7 +9,7 @@ import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.term.Context;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import java.util.List;
 
@@ -39,12 +39,12 @@ public abstract class RulesFixture extends TermFixture {
                 List.of());
     }
 
-    public static Claim claim(long token, long mark, String lineage) {
-        return new Claim(token, 0, 1, mark, 0, mark, 0, 900, 0, "other:10911", false, lineage);
+    public static MasterClaim claim(long token, long mark, String lineage) {
+        return new MasterClaim(token, 0, 1, mark, 0, mark, 0, 900, 0, "other:10911", false, lineage);
     }
 
     /** Returns a claim whose offsets the broker's log proves up to 900, up to 500, or not at all. */
-    public static Claim claim(Evidence.Log log) {
+    public static MasterClaim claim(Evidence.Log log) {
         return switch (log) {
             case SAME -> claim(1, 20, lineage(2, 20, 7, new Checkpoint(900, 1)).format());
             case SHORT ->
@@ -86,7 +86,7 @@ public abstract class RulesFixture extends TermFixture {
                 words.contains("sent") ? new Version(1, 10) : version);
     }
 
-    public Evidence evidence(Claim claim, String table) {
+    public Evidence evidence(MasterClaim claim, String table) {
         TableState own = table(table);
         return new Evidence(broker, context.store.record, claim, own, own.merged, broker.end, broker.mode, List.of());
     }

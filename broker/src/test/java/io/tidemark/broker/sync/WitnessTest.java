@@ -7,7 +7,7 @@ import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.term.Standby;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +26,7 @@ class WitnessTest extends RulesFixture {
     private final Witness witness = standby.witness;
 
     private static StoredState state(long token, long branch, long mark, long stamp, long position, Row... rows) {
-        Claim claim = claim(
+        MasterClaim claim = claim(
                 token,
                 mark,
                 lineage(branch, mark, stamp, new Checkpoint(position, 1)).format());

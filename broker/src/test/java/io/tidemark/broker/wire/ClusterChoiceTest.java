@@ -64,7 +64,7 @@ class ClusterChoiceTest {
         for (int i = 0; i < words.length; i++) {
             char id = words[i].charAt(0);
             if (id != '-') {
-                NodeIdentity node = new NodeIdentity(
+                NodeDescription node = new NodeDescription(
                         String.valueOf(Character.toUpperCase(id)), "n" + i, Character.isUpperCase(id), true);
                 votes.add(new Vote("s" + i, node, words[i].endsWith("*")));
             }

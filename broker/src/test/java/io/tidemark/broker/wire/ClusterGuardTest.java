@@ -186,7 +186,7 @@ class ClusterGuardTest {
         ClusterGuard guard =
                 new ClusterGuard(settings, "broker-a", "own:10911"::equals, store.resolve("choice"), warnings::add);
         guard.start();
-        return () -> new TidemarkConnection(settings, "broker-a", guard);
+        return () -> new ClusterConnection(settings, "broker-a", guard);
     }
 
     private static void note(Supplier<Tidemark> broker) throws IOException {

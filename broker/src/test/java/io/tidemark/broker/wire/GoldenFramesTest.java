@@ -77,7 +77,7 @@ class GoldenFramesTest {
                 List.of(
                         new ReplicaReport.Peer("10.0.0.1:10912", true, 9_000),
                         new ReplicaReport.Peer("10.0.0.3:40001", false, 70)),
-                List.of(new Uncovered("late-commits", "Late.", "Commit.", Set.of("caf\u00e9"), 550)),
+                List.of(new UncoveredKind("late-commits", "Late.", "Commit.", Set.of("caf\u00e9"), 550)),
                 Map.of(),
                 List.of("brokerRole=SLAVE"));
 
@@ -91,7 +91,7 @@ class GoldenFramesTest {
 
         assertThat(tidemark.describeClaim())
                 .usingRecursiveComparison()
-                .isEqualTo(new Claim(
+                .isEqualTo(new MasterClaim(
                         700, 3, 4242, 17, 250, 1_700_000_000_000L, 2, 5_000_000_000L, 4, "10.0.0.1:10911", true, ""));
         assertSent("describe-request");
     }
@@ -102,7 +102,7 @@ class GoldenFramesTest {
 
         assertThat(tidemark.describeClaim())
                 .usingRecursiveComparison()
-                .isEqualTo(new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false, ""));
+                .isEqualTo(new MasterClaim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false, ""));
     }
 
     @Test

@@ -44,7 +44,7 @@ public final class MockNode implements AutoCloseable {
 
     /** Connects as broker-a. Each setting is {@code key=value}. */
     public static Tidemark connect(String servers, String... settings) {
-        return new TidemarkConnection(settings(servers, settings), "broker-a");
+        return new ClusterConnection(settings(servers, settings), "broker-a");
     }
 
     static PluginSettings settings(String servers, String... settings) {

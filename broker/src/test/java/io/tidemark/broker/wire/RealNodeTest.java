@@ -95,7 +95,7 @@ class RealNodeTest {
         PluginSettings settings = MockNode.settings(server, conf);
         ClusterGuard guard = new ClusterGuard(
                 settings, "broker-a", owner -> false, directory.resolve("choice"), System.err::println);
-        return new TidemarkConnection(settings, "broker-a", guard);
+        return new ClusterConnection(settings, "broker-a", guard);
     }
 
     /** A new cluster responds with REFUSED until it has set its format level. */

@@ -70,13 +70,13 @@ public abstract class TableConnection implements Tidemark {
     }
 
     @Override
-    public Claim describeClaim() throws IOException {
+    public MasterClaim describeClaim() throws IOException {
         reach(null);
         var claim = table().read(view -> view.claim(BROKER));
         if (claim == null) {
-            return table().read(view -> view.claimOrRemainder(BROKER)) == null ? Claim.NONE : Claim.FORGOTTEN;
+            return table().read(view -> view.claimOrRemainder(BROKER)) == null ? MasterClaim.NONE : MasterClaim.FORGOTTEN;
         }
-        return new Claim(
+        return new MasterClaim(
                 claim.token(),
                 claim.claimant().epoch(),
                 claim.claimant().session(),
@@ -97,7 +97,7 @@ public abstract class TableConnection implements Tidemark {
     }
 
     @Override
-    public List<Rejection> write(Write write) throws IOException {
+    public List<RejectedOffset> write(Write write) throws IOException {
         writeRows(write, write.rows);
         return List.of();
     }
@@ -128,7 +128,7 @@ public abstract class TableConnection implements Tidemark {
     }
 
     @Override
-    public List<Rejection> advance(long token, long sequence, List<Row> rows) throws IOException {
+    public List<RejectedOffset> advance(long token, long sequence, List<Row> rows) throws IOException {
         propose(new AdvanceBrokerOffsets(millis.getAsLong(), token, sequence, encode(rows)));
         return List.of();
     }
@@ -164,7 +164,7 @@ public abstract class TableConnection implements Tidemark {
 
     @Override
     public FeedPage follow(long since, int waitMillis) throws IOException {
-        Claim claim = describeClaim();
+        MasterClaim claim = describeClaim();
 
         boolean relist = since == FeedPage.NO_REVISION || since != followedRevision;
         List<Row> changed = new ArrayList<>();

@@ -102,7 +102,7 @@ class TlsConnectionTest {
     void knowsWhenTheCertificatesOfItsOpenConnectionsExpire() throws Exception {
         try (MockNode node = node(nodeIdentity, false)) {
             PluginSettings settings = MockNode.settings(node.address(), trust);
-            try (Tidemark tidemark = new TidemarkConnection(settings, "broker-a")) {
+            try (Tidemark tidemark = new ClusterConnection(settings, "broker-a")) {
                 assertThat(tidemark.describeClaim().token).isZero();
             }
             var tls = Objects.requireNonNull(settings.tls);
@@ -138,7 +138,7 @@ class TlsConnectionTest {
         Path late = directory.resolve("late.crt");
         try (MockNode node = node(nodeIdentity, false)) {
             PluginSettings settings = MockNode.settings(node.address(), "tidemarkTlsTrust=" + late);
-            try (Tidemark tidemark = new TidemarkConnection(settings, "broker-a")) {
+            try (Tidemark tidemark = new ClusterConnection(settings, "broker-a")) {
                 assertThatIOException().isThrownBy(tidemark::describeClaim).withMessageContaining("no such file");
 
                 Files.copy(authority.certificate(), late);

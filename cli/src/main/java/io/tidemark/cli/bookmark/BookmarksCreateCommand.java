@@ -11,7 +11,7 @@ import io.tidemark.cli.plan.ReasonOption;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.table.Bookmark;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.io.IOException;
 import java.util.List;
@@ -117,7 +117,7 @@ final class BookmarksCreateCommand implements Callable<Integer> {
         @Override
         public String convert(String text) {
             try {
-                return Bookmark.requireName(text);
+                return StoredBookmark.requireName(text);
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(e.getMessage());
             }

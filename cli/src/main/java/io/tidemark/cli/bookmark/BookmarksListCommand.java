@@ -3,7 +3,7 @@ package io.tidemark.cli.bookmark;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.cli.history.DeletedTopics;
+import io.tidemark.cli.history.TopicDeletions;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
@@ -65,7 +65,7 @@ final class BookmarksListCommand implements Callable<Integer> {
                 PositionChoice choice = new PositionChoice(group, Optional.empty(), Optional.empty(), Set.of());
                 Bookmark bookmark = SavedPositions.find(client, name, group);
                 List<Position> positions = SavedPositions.read(client, bookmark, choice);
-                DeletedTopics.since(client.history(), terminal, bookmark).warn(positions);
+                TopicDeletions.since(client.history(), terminal, bookmark).warn(positions);
                 print(positions);
             }
         }

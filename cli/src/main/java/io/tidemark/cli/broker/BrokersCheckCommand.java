@@ -1,7 +1,7 @@
 package io.tidemark.cli.broker;
 
 import io.tidemark.cli.connect.Servers;
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.connect.WatchOption;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -14,7 +14,7 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.advice.BrokerState;
 import io.tidemark.advice.BrokerSummary;
@@ -81,13 +81,13 @@ final class BrokersCheckCommand implements Callable<Integer> {
     public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         try (TidemarkClient client = servers.client()) {
             return watch.show(terminal, () -> {
-                Site site = wait.isZero() ? Site.read(client, false) : await(client);
+                SiteReading site = wait.isZero() ? SiteReading.read(client, false) : await(client);
                 return () -> print(site);
             });
         }
     }
 
-    private int print(Site site) throws IOException, CommandFailedException {
+    private int print(SiteReading site) throws IOException, CommandFailedException {
         List<BrokerCheck> brokers = site.checksOf(name);
         if (output.forPeople()) {
             new CheckText(terminal, output, site).print(name);
@@ -110,7 +110,7 @@ final class BrokersCheckCommand implements Callable<Integer> {
         return areProtected(brokers) ? ExitCode.DONE : ExitCode.FAILED;
     }
 
-    static CommandFailedException notFound(String name, Site site) {
+    static CommandFailedException notFound(String name, SiteReading site) {
         String hint = site.rejections().stream()
                 .filter(rejection -> rejection.broker().equals(name))
                 .findFirst()
@@ -126,7 +126,7 @@ final class BrokersCheckCommand implements Callable<Integer> {
         return new CommandFailedException(ExitCode.NOT_FOUND, "there is no broker " + name + ". " + hint);
     }
 
-    private static String explain(Rejection rejection) {
+    private static String explain(RejectedClient rejection) {
         return rejection.cause() + " They are for " + rejection.broker() + ". " + rejection.remedy();
     }
 
@@ -134,7 +134,7 @@ final class BrokersCheckCommand implements Callable<Integer> {
      * Polls until every member has confirmed its protection, because the last report of a process that was just killed
      * still looks healthy. Only that confirmation can exceed the wait, and at most until the report expires.
      */
-    private Site await(TidemarkClient client) throws TidemarkException, InterruptedException {
+    private SiteReading await(TidemarkClient client) throws TidemarkException, InterruptedException {
         long startNanos = System.nanoTime();
         Set<String> shown = new HashSet<>();
         while (true) {
@@ -142,7 +142,7 @@ final class BrokersCheckCommand implements Callable<Integer> {
             boolean isOver = elapsedMillis >= wait.toMillis();
             List<String> obstacles;
             try {
-                Site site = Site.read(client, false);
+                SiteReading site = SiteReading.read(client, false);
                 List<BrokerCheck> brokers = site.checksOf(name);
                 if (areProtected(brokers) ? areNewerThan(brokers, elapsedMillis) : isOver) {
                     return site;

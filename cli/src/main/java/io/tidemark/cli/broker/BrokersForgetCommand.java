@@ -1,7 +1,7 @@
 package io.tidemark.cli.broker;
 
 import io.tidemark.cli.connect.Servers;
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.FreeText;
@@ -137,7 +137,7 @@ final class BrokersForgetCommand implements Callable<Integer> {
 
     /** Otherwise the other brokers would report this one as not covered, which raises an alert. */
     private void retireIfGone(TidemarkClient client) throws TidemarkException {
-        if (Site.read(client, false).report().brokers().stream()
+        if (SiteReading.read(client, false).report().brokers().stream()
                 .anyMatch(broker -> broker.broker().equals(name) && broker.state() == BrokerState.NOT_COVERED)) {
             client.operation(reason.text()).retireBrokerMembers(name);
         }
@@ -145,7 +145,7 @@ final class BrokersForgetCommand implements Callable<Integer> {
 
     private void showPlan(BrokerStatus broker) throws IOException {
         if (plans.output().format() != OutputFormat.table) {
-            BrokerRows.print(terminal, plans.output(), List.of(broker));
+            BrokerListing.print(terminal, plans.output(), List.of(broker));
         }
         terminal.say("This forgets " + name + ", whose last master was " + new FreeText(broker.owner())
                 + ", and keeps its positions. If the broker was retired or renamed, add --delete-positions.");

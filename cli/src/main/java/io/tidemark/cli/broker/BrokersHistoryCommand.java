@@ -3,7 +3,7 @@ package io.tidemark.cli.broker;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.cli.history.Coverage;
+import io.tidemark.cli.history.RecordedPeriod;
 import io.tidemark.cli.history.EventText;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputFormat;
@@ -88,7 +88,7 @@ final class BrokersHistoryCommand implements Callable<Integer> {
             terminal.say("No claim or notice of " + name + " is recorded.");
         }
         if (!result.complete()) {
-            terminal.say(Coverage.incomplete(result, "for this broker"));
+            terminal.say(RecordedPeriod.incomplete(result, "for this broker"));
         }
         return ExitCode.DONE;
     }

@@ -1,7 +1,7 @@
 package io.tidemark.cli.broker;
 
 import io.tidemark.cli.connect.Servers;
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
@@ -55,12 +55,12 @@ final class BrokersListCommand implements Callable<Integer> {
                     .map(BrokerStatus::name)
                     .collect(Collectors.toSet());
             notices = client.listBrokerNotices();
-            report = Site.read(client, false).report();
+            report = SiteReading.read(client, false).report();
         }
         if (output.format() == OutputFormat.table && !report.brokers().isEmpty()) {
             new ReportText(terminal, output, report).printList(list.brokers());
         } else {
-            BrokerRows.print(terminal, output, list.brokers(), observing, notices);
+            BrokerListing.print(terminal, output, list.brokers(), observing, notices);
         }
         if (list.brokers().isEmpty() && report.brokers().isEmpty()) {
             terminal.say(report.conclusion());

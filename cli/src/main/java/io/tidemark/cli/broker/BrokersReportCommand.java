@@ -1,7 +1,7 @@
 package io.tidemark.cli.broker;
 
 import io.tidemark.cli.connect.Servers;
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
@@ -42,7 +42,7 @@ final class BrokersReportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
-        Site site = longestRecorded();
+        SiteReading site = longestRecorded();
         if (site.checks().isEmpty()) {
             throw new CommandFailedException(ExitCode.NOT_FOUND, site.report().conclusion());
         } else if (output.forPeople()) {
@@ -54,14 +54,14 @@ final class BrokersReportCommand implements Callable<Integer> {
     }
 
     /** Each node keeps its own figures, so a new node has few. */
-    private Site longestRecorded() throws TidemarkException {
-        Site longest;
+    private SiteReading longestRecorded() throws TidemarkException {
+        SiteReading longest;
         try (TidemarkClient client = servers.client()) {
-            longest = Site.read(client, true);
+            longest = SiteReading.read(client, true);
         }
         for (ServerAddress address : servers.addresses()) {
             try (TidemarkClient node = servers.client(List.of(address))) {
-                Site site = Site.read(node, true);
+                SiteReading site = SiteReading.read(node, true);
                 longest = ReportRows.periodOf(site) > ReportRows.periodOf(longest) ? site : longest;
             } catch (TidemarkException e) {
                 terminal.say("The figures of " + address + " are left out: " + e.getMessage());

@@ -1,7 +1,7 @@
 package io.tidemark.cli.broker;
 
 import io.tidemark.cli.connect.Servers;
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
@@ -50,7 +50,7 @@ final class BrokersRetireCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         try (TidemarkClient client = servers.client()) {
-            Site site = Site.read(client, false);
+            SiteReading site = SiteReading.read(client, false);
             BrokerVerdict broker = site.checksOf(name).stream()
                     .findFirst()
                     .orElseThrow(() -> BrokersCheckCommand.notFound(name, site))

@@ -1,6 +1,6 @@
 package io.tidemark.cli.broker;
 
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Prints {@code brokers check} for people: what a state means for consumers, what to fix, the figures, and the replicas. */
-record CheckText(Terminal terminal, OutputOption output, Site site) {
+record CheckText(Terminal terminal, OutputOption output, SiteReading site) {
     private static final List<String> LEGEND = List.of(
             "STATE   whether consumers would keep their progress if this replica took over or restarted",
             "MODE    full or strict: the plug-in protects consumers; observe: it only measures",

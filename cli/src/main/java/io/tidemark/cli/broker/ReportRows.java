@@ -1,6 +1,6 @@
 package io.tidemark.cli.broker;
 
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
@@ -50,7 +50,7 @@ final class ReportRows {
 
     private ReportRows() {}
 
-    static void print(Terminal terminal, OutputOption output, Site site) throws IOException {
+    static void print(Terminal terminal, OutputOption output, SiteReading site) throws IOException {
         SiteReport report = site.report();
         Map<String, BrokerSummary> summaries =
                 report.brokers().stream().collect(Collectors.toMap(BrokerSummary::broker, broker -> broker));
@@ -110,7 +110,7 @@ final class ReportRows {
     }
 
     /** Returns the longest period of the brokers' figures, in milliseconds. */
-    static long periodOf(Site site) {
+    static long periodOf(SiteReading site) {
         return site.report().brokers().stream()
                 .mapToLong(BrokerSummary::periodMillis)
                 .max()

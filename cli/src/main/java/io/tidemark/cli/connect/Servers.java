@@ -238,7 +238,7 @@ public final class Servers {
         String name = RowKey.requireBroker(defaultBroker.inPositions(called.get()));
         if (!name.isEmpty() && checkedBrokers.add(name)) {
             try (TidemarkClient client = client()) {
-                BrokerNames.warning(client, defaultBroker, name).ifPresent(this::warn);
+                KnownBrokers.warning(client, defaultBroker, name).ifPresent(this::warn);
             }
         }
         return Optional.of(name);

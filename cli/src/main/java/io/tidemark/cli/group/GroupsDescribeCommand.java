@@ -1,7 +1,7 @@
 package io.tidemark.cli.group;
 
 import io.tidemark.cli.connect.Servers;
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.history.DeletedGroups;
@@ -75,7 +75,7 @@ final class GroupsDescribeCommand implements Callable<Integer> {
         Optional<String> leftOut;
         try (TidemarkClient client = servers.client()) {
             view = GroupView.read(client, name, ReadOptions.linearizable());
-            leftOut = Site.leftOut(client);
+            leftOut = SiteReading.leftOut(client);
         }
         GroupDescription group = view.description();
         if (view.lag().isPresent()) {

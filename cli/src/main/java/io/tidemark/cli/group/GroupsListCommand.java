@@ -1,7 +1,7 @@
 package io.tidemark.cli.group;
 
 import io.tidemark.cli.connect.Servers;
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.connect.WatchOption;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -72,7 +72,7 @@ final class GroupsListCommand implements Callable<Integer> {
         List<GroupLag> groups = selection.list(client, terminal, filter).stream()
                 .filter(group -> options.admits(ShownStatus.of(group)))
                 .toList();
-        Optional<String> leftOut = Site.leftOut(client);
+        Optional<String> leftOut = SiteReading.leftOut(client);
         return () -> printWithLag(groups, leftOut);
     }
 

@@ -1,6 +1,6 @@
 package io.tidemark.cli.history;
 
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
@@ -30,7 +30,7 @@ public final class EventText {
             throws IOException {
         Map<Long, BrokerEvent> ofBrokers = BrokerEvent.join(events.stream()
                         .filter(EventText::isOfBroker)
-                        .map(event -> Site.source(
+                        .map(event -> SiteReading.source(
                                 BrokerEvent.brokerOf(event.subject(), defaultBroker)
                                         .orElse(defaultBroker),
                                 event))

@@ -95,7 +95,7 @@ public final class UndoCommand implements Callable<Integer> {
                             change.after().orElse(null)))
                     .toList());
             HistoryEvent first = operation.items().get(0);
-            List<PlannedMove> inverse = DeletedTopics.since(client.history(), terminal, first.time(), first.revision())
+            List<PlannedMove> inverse = TopicDeletions.since(client.history(), terminal, first.time(), first.revision())
                     .leaveOut(undo.inverse(), PlannedMove::key);
             List<PlannedMove> moves = new PresentOffsets(client, terminal).fromPresent(inverse);
             ChangePlan plan = ChangePlan.of(moves.stream()
@@ -196,7 +196,7 @@ public final class UndoCommand implements Callable<Integer> {
         }
         return operation.complete()
                 ? ""
-                : Coverage.incomplete(operation, "around revision " + revision)
+                : RecordedPeriod.incomplete(operation, "around revision " + revision)
                         + " Parts of the change may be missing.";
     }
 

@@ -7,10 +7,10 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.ReasonOption;
-import io.tidemark.table.stopped.ClusterFounder;
-import io.tidemark.table.stopped.Founding;
-import io.tidemark.table.stopped.FoundingPlan;
-import io.tidemark.table.stopped.FoundingPlan.Standing;
+import io.tidemark.table.stopped.OfflineBootstrapper;
+import io.tidemark.table.stopped.OfflineBootstrap;
+import io.tidemark.table.stopped.BootstrapPlan;
+import io.tidemark.table.stopped.BootstrapPlan.Standing;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -38,19 +38,19 @@ final class BootstrapSteps {
 
     /** Prepares the bootstrap on a node. */
     interface Preparation {
-        Founding prepare(ClusterFounder bootstrapper, String settings, boolean execute) throws IOException;
+        OfflineBootstrap prepare(OfflineBootstrapper bootstrapper, String settings, boolean execute) throws IOException;
     }
 
     /** Explains the plan and checks that the user has given the options that it requires. */
     interface Condition {
 
         /** Returns why the given options do not permit the plan, or "". */
-        String missing(FoundingPlan plan) throws IOException;
+        String missing(BootstrapPlan plan) throws IOException;
     }
 
     /** Adds files to the directory of a bootstrapped node, while the directory is still locked. */
     interface Completion {
-        void complete(FoundingPlan plan) throws IOException, CommandFailedException;
+        void complete(BootstrapPlan plan) throws IOException, CommandFailedException;
     }
 
     /** Prints the plan, bootstraps the cluster if requested, and returns the exit code. */
@@ -61,9 +61,9 @@ final class BootstrapSteps {
                     ExitCode.USAGE,
                     "--config is missing, and TIDEMARK_NODE_ID is not set. Name the node's settings file.");
         }
-        ClusterFounder bootstrapper = NodeClasses.find(ClusterFounder.class, "the bootstrap code");
-        try (Founding bootstrap = preparation.prepare(bootstrapper, config, plans.execute())) {
-            FoundingPlan plan = bootstrap.plan();
+        OfflineBootstrapper bootstrapper = NodeClasses.find(OfflineBootstrapper.class, "the bootstrap code");
+        try (OfflineBootstrap bootstrap = preparation.prepare(bootstrapper, config, plans.execute())) {
+            BootstrapPlan plan = bootstrap.plan();
             if (plan.finished()) {
                 terminal.say("An earlier bootstrap was interrupted in " + plan.directory() + ". It is finished now.");
             }
@@ -92,7 +92,7 @@ final class BootstrapSteps {
         }
     }
 
-    private void print(Terminal terminal, FoundingPlan plan) throws IOException {
+    private void print(Terminal terminal, BootstrapPlan plan) throws IOException {
         try (RowPrinter rows = plans.output().rows(terminal, COLUMNS)) {
             rows.row(
                     plan.node(),

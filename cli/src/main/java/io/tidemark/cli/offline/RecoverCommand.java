@@ -3,7 +3,7 @@ package io.tidemark.cli.offline;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
-import io.tidemark.table.stopped.FoundingPlan;
+import io.tidemark.table.stopped.BootstrapPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +62,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 plan -> {});
     }
 
-    private String missing(FoundingPlan plan) {
+    private String missing(BootstrapPlan plan) {
         LastEntry own = new LastEntry(plan.node(), plan.address(), plan.term(), plan.index());
         terminal.say("The last log entry is " + own + ".");
         Optional<LastEntry> newer =
@@ -94,7 +94,7 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     /** Counts the voters in {@code --other-logs}. A learner or a removed node may lack commits that a majority has. */
-    private int otherVotersCompared(FoundingPlan plan) {
+    private int otherVotersCompared(BootstrapPlan plan) {
         Set<String> voters = new HashSet<>();
         for (LastEntry other : otherLogs) {
             if (other.node().equals(plan.node())) {

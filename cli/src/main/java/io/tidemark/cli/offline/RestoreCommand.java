@@ -3,8 +3,8 @@ package io.tidemark.cli.offline;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.file.HistoryFile;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.table.stopped.FoundingPlan;
-import io.tidemark.table.stopped.FoundingPlan.Standing;
+import io.tidemark.table.stopped.BootstrapPlan;
+import io.tidemark.table.stopped.BootstrapPlan.Standing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -61,14 +61,14 @@ public final class RestoreCommand implements Callable<Integer> {
                 this::installHistory);
     }
 
-    private void installHistory(FoundingPlan plan) throws IOException, CommandFailedException {
+    private void installHistory(BootstrapPlan plan) throws IOException, CommandFailedException {
         if (history.isPresent()) {
             HistoryFile.install(history.get(), plan.clusterId(), Path.of(plan.directory()));
             terminal.say(plan.node() + " imports the history when it starts.");
         }
     }
 
-    private String missing(FoundingPlan plan) throws IOException {
+    private String missing(BootstrapPlan plan) throws IOException {
         if (history.isPresent()) {
             HistoryFile.verify(history.get(), plan.clusterId());
             terminal.say("Verified the history in " + history.get() + ".");

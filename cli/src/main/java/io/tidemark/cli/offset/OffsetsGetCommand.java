@@ -5,7 +5,7 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.group.GroupView;
 import io.tidemark.cli.history.DeletedGroups;
-import io.tidemark.cli.history.DeletedTopics;
+import io.tidemark.cli.history.TopicDeletions;
 import io.tidemark.cli.history.PastOffsets;
 import io.tidemark.cli.history.SampleRows;
 import io.tidemark.cli.output.OutputOption;
@@ -130,7 +130,7 @@ final class OffsetsGetCommand implements Callable<Integer> {
         PastOffsets past;
         try (TidemarkClient client = servers.client()) {
             past = PastOffsets.read(client, names.onAnyBroker(servers, queues), point);
-            DeletedTopics.since(client.history(), terminal, point).warn(past.positions());
+            TopicDeletions.since(client.history(), terminal, point).warn(past.positions());
         }
         SampleRows.print(terminal, output, past.samples());
         terminal.say("These are the last offsets recorded as of " + point + ".");

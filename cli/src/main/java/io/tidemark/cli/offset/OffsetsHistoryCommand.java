@@ -3,7 +3,7 @@ package io.tidemark.cli.offset;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.cli.history.Coverage;
+import io.tidemark.cli.history.RecordedPeriod;
 import io.tidemark.cli.history.EventRows;
 import io.tidemark.cli.history.EventText;
 import io.tidemark.cli.history.SampleRows;
@@ -143,7 +143,7 @@ final class OffsetsHistoryCommand implements Callable<Integer> {
             terminal.say("Stopped after " + ChangePlan.count(limit, item) + ". Raise --limit, or narrow the range.");
         }
         if (!result.complete()) {
-            terminal.say(Coverage.incomplete(result, "for this range"));
+            terminal.say(RecordedPeriod.incomplete(result, "for this range"));
         }
     }
 }

@@ -6,7 +6,7 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.file.PositionFile;
 import io.tidemark.cli.file.PositionFileReader;
-import io.tidemark.cli.history.DeletedTopics;
+import io.tidemark.cli.history.TopicDeletions;
 import io.tidemark.cli.history.PastOffsets;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
@@ -78,7 +78,7 @@ final class ResetMoves {
         return toSaved(
                 names.onAnyBroker(servers, queues),
                 past.positions(),
-                DeletedTopics.since(client.history(), terminal, past.point()));
+                TopicDeletions.since(client.history(), terminal, past.point()));
     }
 
     private List<PlannedMove> toBookmark(String name) throws TidemarkException, CommandFailedException {
@@ -95,11 +95,11 @@ final class ResetMoves {
                         choice.queues(),
                         choice.among()),
                 saved,
-                DeletedTopics.since(client.history(), terminal, bookmark));
+                TopicDeletions.since(client.history(), terminal, bookmark));
     }
 
     /** Plans a return to earlier offsets. A position without an earlier offset is reported and left as it is. */
-    private List<PlannedMove> toSaved(PositionChoice choice, List<Position> saved, DeletedTopics deleted)
+    private List<PlannedMove> toSaved(PositionChoice choice, List<Position> saved, TopicDeletions deleted)
             throws TidemarkException, CommandFailedException {
         Set<PositionKey> known = saved.stream().map(Position::key).collect(Collectors.toSet());
         List<PositionKey> left = present.chosen(choice).stream()

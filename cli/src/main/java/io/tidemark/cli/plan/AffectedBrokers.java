@@ -1,6 +1,6 @@
 package io.tidemark.cli.plan;
 
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerStatus;
@@ -83,7 +83,7 @@ public final class AffectedBrokers {
         return new AffectedBrokers(
                 claimed,
                 planned,
-                claimed.isEmpty() ? Optional.empty() : Site.leftOut(client),
+                claimed.isEmpty() ? Optional.empty() : SiteReading.leftOut(client),
                 change,
                 PlanCheck.objection(operation, change.kind, plan));
     }

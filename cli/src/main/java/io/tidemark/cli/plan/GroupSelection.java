@@ -1,6 +1,6 @@
 package io.tidemark.cli.plan;
 
-import io.tidemark.cli.connect.Site;
+import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
@@ -94,7 +94,7 @@ public final class GroupSelection {
 
     private Set<String> withoutRunning(TidemarkClient client, List<GroupLag> groups, Terminal terminal)
             throws TidemarkException {
-        Instant since = Instant.ofEpochMilli(Site.read(client, false).report().timeMillis())
+        Instant since = Instant.ofEpochMilli(SiteReading.read(client, false).report().timeMillis())
                 .minus(idle == null ? RUNNING : idle);
         Map<Boolean, List<String>> byRunning = groups.stream()
                 .collect(Collectors.partitioningBy(

@@ -4,7 +4,7 @@ import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.history.AsOf;
-import io.tidemark.history.History;
+import io.tidemark.history.OffsetHistory;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.KnownOffset;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * Reads a page of one group's or all groups' offsets as of a point in the past; see {@link History#asOf}. Used once, by one thread.
+ * Reads a page of one group's or all groups' offsets as of a point in the past; see {@link OffsetHistory#asOf}. Used once, by one thread.
  *
  * <p>A result must never exceed the real offset at the point, because a reset to it would skip messages. There are two
  * safe sources:
@@ -60,7 +60,7 @@ final class AsOfRead {
     AsOfRead(HistoryView view, String group, String topic, AsOf point, @Nullable PageCursor cursor, int max) {
         this.view = view;
         this.group = group;
-        this.ofAllGroups = group.equals(History.ALL_GROUPS);
+        this.ofAllGroups = group.equals(OffsetHistory.ALL_GROUPS);
         this.topic = topic;
         this.names = ofAllGroups ? "" : HistoryKeys.names(group, topic);
         this.point = point;

@@ -6,7 +6,7 @@ import org.rocksdb.WriteBatch;
 
 /**
  * Puts or deletes the records of events, together with the keys that list the events by group and by operation. Pass
- * the records in key order. Writes in several batches, so the caller must keep the events outside the {@link Coverage}
+ * the records in key order. Writes in several batches, so the caller must keep the events outside the {@link RecordedSpans}
  * until it has called {@link #flush}. Not thread-safe.
  */
 final class EventBatch implements AutoCloseable {

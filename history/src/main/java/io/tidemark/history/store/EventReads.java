@@ -3,8 +3,8 @@ package io.tidemark.history.store;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.history.EventFilter;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class EventReads {
     private final @Nullable PageCursor cursor;
     private final PageBudget budget;
     private final boolean isFilling;
-    private final List<HistoryEvent> events = new ArrayList<>();
+    private final List<RecordedEvent> events = new ArrayList<>();
     private int scanned;
 
     /** Prepares one read; {@code isFilling} is as for {@link HistoryView#covers}. */
@@ -43,9 +43,9 @@ final class EventReads {
         this.isFilling = isFilling;
     }
 
-    /** See {@link History#events}. */
-    HistoryPage<HistoryEvent> of(HistoryRange range) throws RocksDBException {
-        if (range.group().equals(History.ALL_GROUPS)) {
+    /** See {@link OffsetHistory#events}. */
+    HistoryPage<RecordedEvent> of(HistoryRange range) throws RocksDBException {
+        if (range.group().equals(OffsetHistory.ALL_GROUPS)) {
             readAllGroups(range, (event, group, firstRow) -> addOfGroup(event, group, range));
         } else {
             readGroup(range);
@@ -54,8 +54,8 @@ final class EventReads {
     }
 
     /** Reads a range whose filter asks for {@linkplain EventFilter#deletions deletions}. */
-    HistoryPage<HistoryEvent> ofDeletions(HistoryRange range, Deletions deletions) throws RocksDBException {
-        if (range.group().equals(History.ALL_GROUPS)) {
+    HistoryPage<RecordedEvent> ofDeletions(HistoryRange range, Deletions deletions) throws RocksDBException {
+        if (range.group().equals(OffsetHistory.ALL_GROUPS)) {
             readAllGroups(range, (event, group, firstRow) -> {
                 Slot first = PageCursor.firstSlot(cursor, event.at().index());
                 boolean isOnPreviousPage = first.name().startsWith(HistoryKeys.names(group, ""));
@@ -167,8 +167,8 @@ final class EventReads {
         }
     }
 
-    /** See {@link History#operation}. */
-    HistoryPage<HistoryEvent> ofOperation(long revision) throws RocksDBException {
+    /** See {@link OffsetHistory#operation}. */
+    HistoryPage<RecordedEvent> ofOperation(long revision) throws RocksDBException {
         StoredEvent named = view.event(revision);
         if (named == null) {
             return view.page(
@@ -244,7 +244,7 @@ final class EventReads {
             return;
         }
         Slot first = PageCursor.firstSlot(cursor, at.index());
-        List<HistoryEvent.Change> changes = new ArrayList<>();
+        List<RecordedEvent.Change> changes = new ArrayList<>();
         String names = group.isEmpty() ? "" : HistoryKeys.names(group, topic);
         view.eventRows(at.index(), names, first.name(), (name, value) -> {
             if (!readable.includes(HistoryKeys.topicOfName(name), HistoryKeys.groupOfName(name))) {
@@ -255,7 +255,7 @@ final class EventReads {
             return StoredEvent.decodeRow(value, (queueId, before, after) -> {
                 Slot slot = new Slot(name, queueId);
                 if (slot.compareTo(first) >= 0 && take(at, slot)) {
-                    changes.add(new HistoryEvent.Change(new PositionKey(row, queueId), before, after));
+                    changes.add(new RecordedEvent.Change(new PositionKey(row, queueId), before, after));
                 }
                 return !budget.hasEnded();
             });

@@ -77,7 +77,7 @@ final class GapFiller implements AutoCloseable {
     }
 
     /** Whether history is missing that a file or another node may still supply. Thread-safe. */
-    boolean isFilling(Coverage coverage) {
+    boolean isFilling(RecordedSpans coverage) {
         return !settled.containsAll(coverage.missing());
     }
 

@@ -15,7 +15,7 @@ final class HistoryImport implements AutoCloseable {
     private final EventBatch events;
 
     /** The exported coverage; null before the first record. */
-    private @Nullable Coverage promised;
+    private @Nullable RecordedSpans promised;
 
     /** Records beyond this index belong to another cluster's log. */
     private long lastIndex;
@@ -57,14 +57,14 @@ final class HistoryImport implements AutoCloseable {
             switch (type) {
                 case Parts.EVENT -> addEvent(in.sized(), in.sized());
                 case Parts.SAMPLE -> addSample(in.sized(), in.sized());
-                case Parts.FINISH -> finish(promised, Coverage.read(in));
+                case Parts.FINISH -> finish(promised, RecordedSpans.read(in));
                 default -> throw new IllegalArgumentException("it has a record of the unexpected type " + type);
             }
         }
         events.flush();
     }
 
-    private Coverage start(ByteReader in) {
+    private RecordedSpans start(ByteReader in) {
         if (in.u8() != Parts.START) {
             throw new IllegalArgumentException("it does not begin with a start record");
         }
@@ -74,7 +74,7 @@ final class HistoryImport implements AutoCloseable {
             throw new IllegalArgumentException("it is the history of cluster " + clusterId
                     + ", and this node was not restored from a backup of that cluster");
         }
-        return Coverage.read(in);
+        return RecordedSpans.read(in);
     }
 
     private void addEvent(byte[] key, byte[] value) throws RocksDBException {
@@ -111,11 +111,11 @@ final class HistoryImport implements AutoCloseable {
         }
     }
 
-    private void finish(Coverage atStart, Coverage atEnd) throws RocksDBException {
+    private void finish(RecordedSpans atStart, RecordedSpans atEnd) throws RocksDBException {
         events.flush();
         // The time at the last index is unknown. A time that is too early only understates the coverage.
         Span shared = new Span(Mark.ORIGIN, new Mark(lastIndex, lastMillis));
-        Coverage coverage = store.coverage();
+        RecordedSpans coverage = store.coverage();
         for (Span promisedSpan : atStart.within(shared).spans()) {
             for (Span span : atEnd.within(promisedSpan).spans()) {
                 coverage = coverage.with(span);

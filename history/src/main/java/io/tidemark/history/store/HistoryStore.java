@@ -56,17 +56,17 @@ final class HistoryStore implements AutoCloseable {
      *     The coverage follows only at intervals
      */
     record Contents(
-            Coverage coverage,
+            RecordedSpans coverage,
             List<StoredSample> samples,
             @Nullable Mark recordingSince) {
 
         /** Returns the coverage once all entries up to {@code now} have been recorded. */
-        Coverage coverageAt(Mark now) {
+        RecordedSpans coverageAt(Mark now) {
             return recordingSince == null ? coverage : coverage.with(new Span(recordingSince, now));
         }
     }
 
-    private HistoryStore(HistoryDatabase database, HistoryLineage lineage, Coverage coverage) {
+    private HistoryStore(HistoryDatabase database, HistoryLineage lineage, RecordedSpans coverage) {
         this.database = database;
         this.lineage = lineage;
         this.contents = new Contents(coverage, database.listSamples(), null);
@@ -100,7 +100,7 @@ final class HistoryStore implements AutoCloseable {
             throws RocksDBException {
         byte[] metadata = database.get(HistoryKeys.metadata());
         if (metadata == null) {
-            return database.listSamples().isEmpty() ? new HistoryStore(database, lineage, Coverage.EMPTY) : null;
+            return database.listSamples().isEmpty() ? new HistoryStore(database, lineage, RecordedSpans.EMPTY) : null;
         }
         ByteReader in = new ByteReader(metadata);
         if (in.varint() != VERSION) {
@@ -108,9 +108,9 @@ final class HistoryStore implements AutoCloseable {
         }
         HistoryLineage stored = HistoryLineage.read(in);
         if (stored.clusterId().equals(lineage.clusterId())) {
-            return new HistoryStore(database, stored, Coverage.read(in));
+            return new HistoryStore(database, stored, RecordedSpans.read(in));
         }
-        HistoryStore inherited = new HistoryStore(database, lineage, Coverage.read(in));
+        HistoryStore inherited = new HistoryStore(database, lineage, RecordedSpans.read(in));
         // A crash can leave the history ahead of the log, and the recovered cluster uses those indexes again.
         return recovered && inherited.lastIndex() <= lineage.sharedIndex(stored.clusterId()) ? inherited : null;
     }
@@ -141,7 +141,7 @@ final class HistoryStore implements AutoCloseable {
         return generation;
     }
 
-    Coverage coverage() {
+    RecordedSpans coverage() {
         return contents.coverage();
     }
 
@@ -170,7 +170,7 @@ final class HistoryStore implements AutoCloseable {
 
     /** Durably notes that all entries up to this state have been recorded. */
     void recorded(Mark upTo) throws RocksDBException {
-        Coverage extended = contents.coverageAt(upTo);
+        RecordedSpans extended = contents.coverageAt(upTo);
         if (!extended.equals(coverage())) {
             cover(extended);
         }
@@ -180,7 +180,7 @@ final class HistoryStore implements AutoCloseable {
         publish(new Contents(coverage(), samples(), null));
     }
 
-    void cover(Coverage coverage) throws RocksDBException {
+    void cover(RecordedSpans coverage) throws RocksDBException {
         ByteWriter metadata = new ByteWriter().varint(VERSION);
         lineage.write(metadata);
         coverage.write(metadata);

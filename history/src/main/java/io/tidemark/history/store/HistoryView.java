@@ -13,7 +13,7 @@ final class HistoryView implements AutoCloseable {
     /** The state of the table up to which the view is current. */
     final Mark now;
 
-    final Coverage coverage;
+    final RecordedSpans coverage;
 
     /** Oldest first. Excludes the base samples of gaps that have been filled, because other nodes lack them. */
     final List<StoredSample> samples;
@@ -24,7 +24,7 @@ final class HistoryView implements AutoCloseable {
     final RocksIterator eventRecords;
     final RocksIterator sampleRecords;
 
-    HistoryView(HistoryDatabase database, Mark now, Coverage coverage, List<StoredSample> stored) {
+    HistoryView(HistoryDatabase database, Mark now, RecordedSpans coverage, List<StoredSample> stored) {
         this.now = now;
         this.coverage = coverage;
         this.samples = stored.stream()

@@ -13,8 +13,8 @@ import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.history.AsOf;
 import io.tidemark.history.ExportPart;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.HistorySample;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * A node's history: records the applied entries, serves reads, and fills gaps from the other nodes. Creating and starting
  * it does no I/O on the caller's thread.
  */
-public final class NodeHistory implements History, EntrySubscriber {
+public final class NodeHistory implements OffsetHistory, EntrySubscriber {
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -144,7 +144,7 @@ public final class NodeHistory implements History, EntrySubscriber {
     }
 
     @Override
-    public void events(HistoryRange range, String cursor, int max, ReadListener<HistoryPage<HistoryEvent>> listener) {
+    public void events(HistoryRange range, String cursor, int max, ReadListener<HistoryPage<RecordedEvent>> listener) {
         submit(listener, access -> {
             PageCursor from = parse(cursor, PageCursor::parse);
             requireDated(range.untilMillis(), access);
@@ -203,7 +203,7 @@ public final class NodeHistory implements History, EntrySubscriber {
     }
 
     @Override
-    public void operation(long revision, String cursor, int max, ReadListener<HistoryPage<HistoryEvent>> listener) {
+    public void operation(long revision, String cursor, int max, ReadListener<HistoryPage<RecordedEvent>> listener) {
         submit(listener, access -> {
             PageCursor from = parse(cursor, PageCursor::parse);
             return access.read(
@@ -266,7 +266,7 @@ public final class NodeHistory implements History, EntrySubscriber {
         if (store == null) {
             return new HistoryStatus(HistoryStatus.State.UNAVAILABLE, writer.bytes(), 0, 0);
         }
-        Coverage coverage = store.coverage();
+        RecordedSpans coverage = store.coverage();
         boolean filling = filler.isFilling(coverage) || store.recordingSince() == null;
         return new HistoryStatus(
                 filling ? HistoryStatus.State.FILLING : HistoryStatus.State.RECORDING,

@@ -19,13 +19,13 @@ final class Retention {
     private Retention() {}
 
     /** Whether a sample was the base of a gap that has been filled. */
-    static boolean isObsoleteBase(StoredSample sample, Coverage coverage) {
+    static boolean isObsoleteBase(StoredSample sample, RecordedSpans coverage) {
         return sample.level() == SampleLevel.BASE && coverage.has(span -> span.hasEntry(sample.index()));
     }
 
     /** Thins old samples, and deletes the history before the last sample of all positions that has expired. */
     static void expire(HistoryStore store, long nowMillis, Duration retention) throws RocksDBException {
-        Coverage coverage = store.coverage();
+        RecordedSpans coverage = store.coverage();
         store.deleteSamples(sample -> sample.index() < coverage.floor().index()
                 || isObsoleteBase(sample, coverage)
                 || (sample.level() == SampleLevel.MINUTE && sample.timeMillis() < nowMillis - MINUTE_SAMPLES_MILLIS)

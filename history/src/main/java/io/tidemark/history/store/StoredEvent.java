@@ -16,7 +16,7 @@ import io.tidemark.table.ChangeKind;
 import io.tidemark.table.OffsetView;
 import io.tidemark.advice.BrokerNote;
 import io.tidemark.raft.EntryChanges;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.RecordedEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -55,7 +55,7 @@ record StoredEvent(Mark at, Author author, String group, String subject, long po
         } else if (command instanceof CloneGroup clone) {
             subject = "from group " + clone.source().group();
         } else if (command instanceof BrokerCommand broker) {
-            subject = HistoryEvent.subjectOf(broker.broker());
+            subject = RecordedEvent.subjectOf(broker.broker());
             group = broker instanceof NoteBroker note && note.informational()
                     ? BrokerNote.parse(note.notice().text()).group()
                     : "";
@@ -136,7 +136,7 @@ record StoredEvent(Mark at, Author author, String group, String subject, long po
         return true;
     }
 
-    HistoryEvent with(List<HistoryEvent.Change> changes) {
-        return new HistoryEvent(at.index(), at.timeMillis(), author, subject, positions, truncated, changes);
+    RecordedEvent with(List<RecordedEvent.Change> changes) {
+        return new RecordedEvent(at.index(), at.timeMillis(), author, subject, positions, truncated, changes);
     }
 }

@@ -12,8 +12,8 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.RowSelection;
 import io.tidemark.history.AsOf;
 import io.tidemark.history.EventFilter;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.KnownOffset;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Events, deletions and past offsets without a group. */
 class AllGroupsReadsTest extends HistoryFixture {
 
-    private static final HistoryRange EVERY = HistoryRange.of(History.ALL_GROUPS);
+    private static final HistoryRange EVERY = HistoryRange.of(OffsetHistory.ALL_GROUPS);
     private static final EventFilter DELETIONS = new EventFilter("", null, true, EventFilter.Scope.ALL);
 
     private static PositionKey key(String topic, String group) {
@@ -58,14 +58,14 @@ class AllGroupsReadsTest extends HistoryFixture {
 
     /** Returns one line per change, or per event without changes, so that the page size does not matter. */
     private static List<String> read(SimulatedNode node, HistoryRange range, int max) {
-        HistoryPage<HistoryEvent> all =
+        HistoryPage<RecordedEvent> all =
                 node.all((history, cursor, listener) -> history.events(range, cursor, max, listener));
         List<String> lines = new ArrayList<>();
-        for (HistoryEvent event : all.items()) {
+        for (RecordedEvent event : all.items()) {
             if (event.changes().isEmpty()) {
                 lines.add(event.revision() + " " + event.group());
             }
-            for (HistoryEvent.Change change : event.changes()) {
+            for (RecordedEvent.Change change : event.changes()) {
                 assertThat(RowKey.group(change.key().row())).isEqualTo(event.group());
                 lines.add(event.revision() + " " + change.key().row());
             }
@@ -84,9 +84,9 @@ class AllGroupsReadsTest extends HistoryFixture {
         SimulatedNode node = replay(node());
 
         assertThat(read(node, EVERY, max)).containsExactly("5 t@b", "3 ", "2 a", "1 t@a", "1 u@a", "1 t@a-B", "1 t@b");
-        assertThat(read(node, new HistoryRange(History.ALL_GROUPS, "", START + MINUTE, START + 2 * MINUTE), max))
+        assertThat(read(node, new HistoryRange(OffsetHistory.ALL_GROUPS, "", START + MINUTE, START + 2 * MINUTE), max))
                 .containsExactly("3 ", "2 a");
-        assertThat(read(node, new HistoryRange(History.ALL_GROUPS, "u", 0, Long.MAX_VALUE), max))
+        assertThat(read(node, new HistoryRange(OffsetHistory.ALL_GROUPS, "u", 0, Long.MAX_VALUE), max))
                 .containsExactly("1 u@a");
         assertThat(read(node, new HistoryRange("a", "u", 0, Long.MAX_VALUE), max))
                 .as("one topic has no events of the whole group")
@@ -170,9 +170,9 @@ class AllGroupsReadsTest extends HistoryFixture {
         HistoryRange range = EVERY.with(new EventFilter("", null, false, (topic, group) -> topic.equals("rare")));
         AsOf point = AsOf.time(START + MINUTE);
 
-        HistoryPage<HistoryEvent> events = node.result((history, listener) -> history.events(range, "", 10, listener));
+        HistoryPage<RecordedEvent> events = node.result((history, listener) -> history.events(range, "", 10, listener));
         HistoryPage<KnownOffset> offsets =
-                node.result((history, listener) -> history.asOf(History.ALL_GROUPS, "rare", point, "", 10, listener));
+                node.result((history, listener) -> history.asOf(OffsetHistory.ALL_GROUPS, "rare", point, "", 10, listener));
 
         assertThat(events.items()).isEmpty();
         assertThat(events.next()).isNotEmpty().doesNotContain("hidden");
@@ -190,7 +190,7 @@ class AllGroupsReadsTest extends HistoryFixture {
         reset(0, rows.toArray(String[]::new));
         SimulatedNode node = replay(node());
 
-        HistoryPage<HistoryEvent> first =
+        HistoryPage<RecordedEvent> first =
                 node.result((history, listener) -> history.events(EVERY, "", 10_000, listener));
 
         assertThat(first.items()).hasSize(1_000);
@@ -200,7 +200,7 @@ class AllGroupsReadsTest extends HistoryFixture {
 
     private static Map<String, Long> pastOffsets(SimulatedNode node, String topic, AsOf point, int max) {
         HistoryPage<KnownOffset> all = node.all(
-                (history, cursor, listener) -> history.asOf(History.ALL_GROUPS, topic, point, cursor, max, listener));
+                (history, cursor, listener) -> history.asOf(OffsetHistory.ALL_GROUPS, topic, point, cursor, max, listener));
         assertThat(all.complete()).isTrue();
         return all.items().stream()
                 .collect(Collectors.toMap(known -> known.key().row(), KnownOffset::offset));

@@ -8,7 +8,7 @@ import io.tidemark.table.Author;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.history.AsOf;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.KnownOffset;
@@ -98,7 +98,7 @@ abstract class HistoryFixture {
                 .collect(Collectors.toMap(known -> known.key().queueId(), KnownOffset::offset));
     }
 
-    static List<Long> revisions(HistoryPage<HistoryEvent> page) {
-        return page.items().stream().map(HistoryEvent::revision).toList();
+    static List<Long> revisions(HistoryPage<RecordedEvent> page) {
+        return page.items().stream().map(RecordedEvent::revision).toList();
     }
 }

@@ -15,8 +15,8 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.RowSelection;
 import io.tidemark.history.AsOf;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.KnownOffset;
@@ -80,7 +80,7 @@ class HistoryModelTest extends HistoryFixture {
     }
 
     /** Returns an empty page, which tells how much history the node has. */
-    private static HistoryPage<HistoryEvent> coverage(SimulatedNode node) {
+    private static HistoryPage<RecordedEvent> coverage(SimulatedNode node) {
         return node.events(HistoryRange.of("none"));
     }
 
@@ -171,7 +171,7 @@ class HistoryModelTest extends HistoryFixture {
     /** Restores the old values that the history has for the last entry. */
     private void undo(SimulatedNode reader, Map<PositionKey, Long> before) {
         long revision = log.size();
-        HistoryPage<HistoryEvent> operation =
+        HistoryPage<RecordedEvent> operation =
                 reader.all((history, cursor, listener) -> history.operation(revision, cursor, 3, listener));
         Map<PositionKey, Long> old = new HashMap<>();
         operation.items().forEach(event -> event.changes().forEach(change -> old.put(change.key(), change.before())));
@@ -193,8 +193,8 @@ class HistoryModelTest extends HistoryFixture {
     /** Checks that the reads of all groups are the union of the groups' own reads. */
     private void checkAllGroups(SimulatedNode node) {
         int max = 1 + random.nextInt(12);
-        List<HistoryEvent> events =
-                node.events(HistoryRange.of(History.ALL_GROUPS)).items();
+        List<RecordedEvent> events =
+                node.events(HistoryRange.of(OffsetHistory.ALL_GROUPS)).items();
         for (String group : GROUPS) {
             assertThat(changesOf(events, group))
                     .as("seed %d", seed)
@@ -203,7 +203,7 @@ class HistoryModelTest extends HistoryFixture {
         for (int i = 0; i < 5 && !log.isEmpty(); i++) {
             AsOf point = randomPoint();
             HistoryPage<KnownOffset> all = node.all(
-                    (history, cursor, listener) -> history.asOf(History.ALL_GROUPS, "", point, cursor, max, listener));
+                    (history, cursor, listener) -> history.asOf(OffsetHistory.ALL_GROUPS, "", point, cursor, max, listener));
             assertThat(all.items())
                     .as("as of %s, seed %d", point, seed)
                     .isEqualTo(GROUPS.stream()
@@ -213,7 +213,7 @@ class HistoryModelTest extends HistoryFixture {
     }
 
     /** Lists single changes, because pages split events at different places. */
-    private static List<String> changesOf(List<HistoryEvent> events, String group) {
+    private static List<String> changesOf(List<RecordedEvent> events, String group) {
         return events.stream()
                 .filter(event -> event.group().equals(group))
                 .flatMap(event -> event.changes().stream().map(change -> event.revision() + " " + change))

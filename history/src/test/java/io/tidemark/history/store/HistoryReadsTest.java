@@ -21,8 +21,8 @@ import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.history.AsOf;
 import io.tidemark.history.ExportPart;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.HistorySample;
@@ -50,7 +50,7 @@ class HistoryReadsTest extends HistoryFixture {
                 append(new Authored(author(ChangeKind.BOOKMARK, 0), new CreateBookmark(START + 5, "before", "")));
         SimulatedNode node = replay(node());
 
-        HistoryPage<HistoryEvent> page = node.events(ALL);
+        HistoryPage<RecordedEvent> page = node.events(ALL);
 
         assertThat(page.complete()).isTrue();
         assertThat(page.items())
@@ -67,15 +67,15 @@ class HistoryReadsTest extends HistoryFixture {
         assertThat(revisions(node.events(HistoryRange.of("")))).containsExactly(bookmark);
     }
 
-    private static HistoryEvent event(long revision, long after, Author author, long from, long to) {
-        return new HistoryEvent(
+    private static RecordedEvent event(long revision, long after, Author author, long from, long to) {
+        return new RecordedEvent(
                 revision,
                 START + after,
                 author,
                 "",
                 1,
                 false,
-                List.of(new HistoryEvent.Change(queue(0), from, to)),
+                List.of(new RecordedEvent.Change(queue(0), from, to)),
                 GROUP);
     }
 
@@ -88,14 +88,14 @@ class HistoryReadsTest extends HistoryFixture {
         long commit = commit(3, 4, 1);
         SimulatedNode node = replay(node());
 
-        HistoryPage<HistoryEvent> paged =
+        HistoryPage<RecordedEvent> paged =
                 node.all((history, cursor, listener) -> history.operation(second, cursor, 2, listener));
 
         assertThat(paged.complete()).isTrue();
         assertThat(revisions(paged)).containsExactly(first, first, second);
         assertThat(paged.items())
-                .flatMap(HistoryEvent::changes)
-                .map(HistoryEvent.Change::after)
+                .flatMap(RecordedEvent::changes)
+                .map(RecordedEvent.Change::after)
                 .containsExactly(1L, 2L, 3L, 5L);
         assertThat(node.operation(commit).items()).isEmpty();
         assertThat(node.operation(commit + 1_000).complete())
@@ -179,7 +179,7 @@ class HistoryReadsTest extends HistoryFixture {
 
         for (String cursor : List.of("x", "1:2:3", "1:2:3:no row", "9".repeat(30) + ":0:0:")) {
             assertRejected(
-                    node.<HistoryPage<HistoryEvent>>outcome(
+                    node.<HistoryPage<RecordedEvent>>outcome(
                             (history, listener) -> history.events(ALL, cursor, 1, listener)),
                     "cursor is invalid");
             assertRejected(
@@ -223,7 +223,7 @@ class HistoryReadsTest extends HistoryFixture {
         long inTidemarkAgain = reset(0, author(ChangeKind.RESET, 9), Map.of(queue(0), 6L));
         SimulatedNode node = replay(node());
 
-        for (String group : List.of(GROUP, History.ALL_GROUPS)) {
+        for (String group : List.of(GROUP, OffsetHistory.ALL_GROUPS)) {
             assertThat(revisions(node.events(HistoryRange.of(group))))
                     .startsWith(inTidemarkAgain, inTidemark, otherCommand, otherQueue, first);
         }

@@ -9,7 +9,7 @@ import io.tidemark.table.ChangeKind;
 import io.tidemark.raft.AppliedEntries;
 import io.tidemark.raft.EntryChanges;
 import io.tidemark.history.AsOf;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.HistorySample;
@@ -108,7 +108,7 @@ class HistoryRecoveryTest extends HistoryFixture {
     void replayingTheLogAfterARestartChangesNothing() {
         appendReset();
         SimulatedNode node = replay(node());
-        HistoryPage<HistoryEvent> events = node.events(ALL);
+        HistoryPage<RecordedEvent> events = node.events(ALL);
         HistoryPage<HistorySample> samples = node.samples(ALL);
 
         node.close();
@@ -147,7 +147,7 @@ class HistoryRecoveryTest extends HistoryFixture {
         node.catchUp(log);
 
         assertThat(offsets(node, MINUTE + 10 * SECOND)).containsEntry(0, 5L);
-        HistoryPage<HistoryEvent> page = node.result((history, listener) -> history.operation(reset, "", 1, listener));
+        HistoryPage<RecordedEvent> page = node.result((history, listener) -> history.operation(reset, "", 1, listener));
         assertThat(page.complete()).isFalse();
         assertThat(page.items().get(0).truncated()).isTrue();
     }

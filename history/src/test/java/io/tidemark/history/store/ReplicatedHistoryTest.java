@@ -13,7 +13,7 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.RecordingRead;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.ThreeStores;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.HistorySettings;
@@ -48,8 +48,8 @@ class ReplicatedHistoryTest extends ThreeStores {
         return history;
     }
 
-    private HistoryPage<HistoryEvent> events(String node) {
-        RecordingRead<HistoryPage<HistoryEvent>> page = new RecordingRead<>();
+    private HistoryPage<RecordedEvent> events(String node) {
+        RecordingRead<HistoryPage<RecordedEvent>> page = new RecordingRead<>();
         Objects.requireNonNull(histories.get(node)).events(HistoryRange.of("g"), "", 100, page);
         return page.awaitResult();
     }
@@ -76,15 +76,15 @@ class ReplicatedHistoryTest extends ThreeStores {
         long deleted =
                 change(through, TableChange.deleteBookmark("b", "g").by(AUTHOR)).awaitRevision();
 
-        HistoryPage<HistoryEvent> page = events(leader);
+        HistoryPage<RecordedEvent> page = events(leader);
         store(follower).close();
         stores.put(follower, open(follower, false));
         awaitCaughtUp(store(follower), store(leader));
 
         assertThat(page.complete()).isTrue();
-        assertThat(page.items()).map(HistoryEvent::revision).containsExactly(deleted, created, reset, rewind);
+        assertThat(page.items()).map(RecordedEvent::revision).containsExactly(deleted, created, reset, rewind);
         assertThat(page.items().get(2).author()).isEqualTo(AUTHOR);
-        assertThat(page.items().get(2).changes()).containsExactly(new HistoryEvent.Change(KEY, 8, 3));
+        assertThat(page.items().get(2).changes()).containsExactly(new RecordedEvent.Change(KEY, 8, 3));
         assertThat(stores.keySet()).allSatisfy(node -> assertThat(events(node)).isEqualTo(page));
     }
 }

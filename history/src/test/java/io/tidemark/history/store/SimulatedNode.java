@@ -17,8 +17,8 @@ import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.history.AsOf;
 import io.tidemark.history.ExportPart;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.HistorySample;
@@ -72,12 +72,12 @@ final class SimulatedNode implements AutoCloseable {
 
     /** A request to the history. */
     interface Request<T> {
-        void send(History history, ReadListener<T> listener);
+        void send(OffsetHistory history, ReadListener<T> listener);
     }
 
     /** A request for one page. */
     interface PageRequest<T> {
-        void send(History history, String cursor, ReadListener<HistoryPage<T>> listener);
+        void send(OffsetHistory history, String cursor, ReadListener<HistoryPage<T>> listener);
     }
 
     /** Starts the node from a snapshot of these entries. */
@@ -134,7 +134,7 @@ final class SimulatedNode implements AutoCloseable {
         while (index() < log.size()) {
             apply(log.get(index()));
             if (index() % 50 == 0) {
-                Object unused = outcome((History history, ReadListener<HistoryPage<HistoryEvent>> listener) ->
+                Object unused = outcome((OffsetHistory history, ReadListener<HistoryPage<RecordedEvent>> listener) ->
                         history.operation(0, "", 1, listener));
             }
         }
@@ -218,7 +218,7 @@ final class SimulatedNode implements AutoCloseable {
         }
     }
 
-    HistoryPage<HistoryEvent> events(HistoryRange range) {
+    HistoryPage<RecordedEvent> events(HistoryRange range) {
         return all((history, cursor, listener) -> history.events(range, cursor, 1_000, listener));
     }
 
@@ -230,7 +230,7 @@ final class SimulatedNode implements AutoCloseable {
         return all((history, cursor, listener) -> history.asOf(group, "", point, cursor, 1_000, listener));
     }
 
-    HistoryPage<HistoryEvent> operation(long revision) {
+    HistoryPage<RecordedEvent> operation(long revision) {
         return all((history, cursor, listener) -> history.operation(revision, cursor, 1_000, listener));
     }
 
@@ -248,7 +248,7 @@ final class SimulatedNode implements AutoCloseable {
 
     /** Waits until the node records, and has copied what it can get. */
     void awaitRecording() {
-        HistoryPage<HistoryEvent> unused = operation(0);
+        HistoryPage<RecordedEvent> unused = operation(0);
         awaitThat(() -> history().status().state() == HistoryStatus.State.RECORDING);
     }
 

@@ -1,9 +1,9 @@
 package io.tidemark.raft.recovery;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.table.stopped.Founding;
-import io.tidemark.table.stopped.FoundingPlan;
-import io.tidemark.table.stopped.FoundingPlan.Standing;
+import io.tidemark.table.stopped.OfflineBootstrap;
+import io.tidemark.table.stopped.BootstrapPlan;
+import io.tidemark.table.stopped.BootstrapPlan.Standing;
 import io.tidemark.table.TableSummary;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.start.DamagedStorageException;
@@ -14,14 +14,14 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** A prepared bootstrap of a single-node cluster on a stopped node, from existing offsets. */
-public final class SingleNodeBootstrap implements Founding {
+public final class SingleNodeBootstrap implements OfflineBootstrap {
 
     /** The command whose offsets come from the node's own snapshot and log. */
     public static final String RECOVER = "recover";
 
     private final StoppedNode node;
     private final LastTable offsets;
-    private final FoundingPlan plan;
+    private final BootstrapPlan plan;
     private final String command;
 
     /**
@@ -46,7 +46,7 @@ public final class SingleNodeBootstrap implements Founding {
         this.command = command;
         this.node = node;
         this.offsets = offsets;
-        this.plan = new FoundingPlan(
+        this.plan = new BootstrapPlan(
                 node.nodeId(),
                 node.directory().root().toString(),
                 clusterId,
@@ -69,7 +69,7 @@ public final class SingleNodeBootstrap implements Founding {
     }
 
     /** Prepares a bootstrap. The node's directory stays locked until the result is closed. */
-    public static Founding prepare(StoreSettings settings, boolean execute, Preparation preparation)
+    public static OfflineBootstrap prepare(StoreSettings settings, boolean execute, Preparation preparation)
             throws IOException {
         try {
             StoppedNode node = new StoppedNode(settings, execute);
@@ -91,7 +91,7 @@ public final class SingleNodeBootstrap implements Founding {
     }
 
     @Override
-    public FoundingPlan plan() {
+    public BootstrapPlan plan() {
         return plan;
     }
 

@@ -65,7 +65,7 @@ public final class NewStorage {
         }
         Path written = Path.of(writer.getPath());
         var unused = new OffsetSnapshotWriter().write(table, origin, written.resolve(DataDirectory.OFFSETS_FILE));
-        if (!writer.addFile(DataDirectory.OFFSETS_FILE, TableMark.of(table.summary())) || !writer.saveMeta(meta)) {
+        if (!writer.addFile(DataDirectory.OFFSETS_FILE, SnapshotMark.of(table.summary())) || !writer.saveMeta(meta)) {
             throw new IOException("JRaft rejected the snapshot in " + written);
         }
         DurableFiles.syncDirectory(written);

@@ -72,7 +72,7 @@ public final class OffsetSnapshotStore implements AutoCloseable {
             Path path = directory.resolve(DataDirectory.OFFSETS_FILE);
             SnapshotFile file = tables.writeAndRelease(offsets, origin, path);
             DurableFiles.syncDirectory(directory);
-            if (!writer.addFile(DataDirectory.OFFSETS_FILE, TableMark.of(offsets.summary()))) {
+            if (!writer.addFile(DataDirectory.OFFSETS_FILE, SnapshotMark.of(offsets.summary()))) {
                 return new Status(RaftError.EINTERNAL, "JRaft rejected the snapshot file %s", path);
             }
             recordLogEnd.run();
@@ -117,7 +117,7 @@ public final class OffsetSnapshotStore implements AutoCloseable {
                     StorageInspection.REMEDY);
         }
         Optional<String> contradiction =
-                TableMark.contradiction(reader.getFileMeta(DataDirectory.OFFSETS_FILE), loaded.summary());
+                SnapshotMark.contradiction(reader.getFileMeta(DataDirectory.OFFSETS_FILE), loaded.summary());
         if (contradiction.isPresent()) {
             throw new DamagedStorageException(file, contradiction.get(), StorageInspection.REMEDY);
         }

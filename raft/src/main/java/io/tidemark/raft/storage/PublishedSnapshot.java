@@ -47,7 +47,7 @@ final class PublishedSnapshot {
         fields.put("index", Long.toString(table.index()));
         fields.put("term", Long.toString(table.term()));
         fields.put("previousIndex", read(base).getOrDefault("index", Long.toString(base.index())));
-        fields.put("mark", TableMark.text(TableMark.of(table)));
+        fields.put("mark", SnapshotMark.text(SnapshotMark.of(table)));
         fields.put("bytes", Long.toString(file.bytes()));
         fields.put("fileCrc32c", Integer.toString(file.crc32c()));
         recordBeside(base.offsets()).write(fields);

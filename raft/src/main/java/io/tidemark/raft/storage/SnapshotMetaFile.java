@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
 /**
  * JRaft's meta file of a snapshot, {@code __raft_snapshot_meta}. It contains the index, the term and the members, which
  * a node uses once its log starts after the snapshot. JRaft does not verify the file. So Tidemark stores a checksum
- * after the {@link TableMark}, in the user metadata of the table's file:
+ * after the {@link SnapshotMark}, in the user metadata of the table's file:
  *
  * <pre>
  * length of the name, 4 bytes      "jraft.LocalSnapshotPbMeta"
@@ -46,7 +46,7 @@ final class SnapshotMetaFile {
 
     /** Returns the table file's metadata with a checksum over its mark and the snapshot's meta. */
     static LocalFileMeta sealed(SnapshotMeta meta, LocalFileMeta table) {
-        String mark = TableMark.text(table);
+        String mark = SnapshotMark.text(table);
         String seal = CHECKSUM + checksum(meta, mark);
         return table.toBuilder()
                 .setUserMeta(ByteString.copyFromUtf8(mark.isEmpty() ? seal : mark + " " + seal))
@@ -71,7 +71,7 @@ final class SnapshotMetaFile {
         return new Content(content.getMeta(), table);
     }
 
-    /** Writes and fsyncs a meta file for a table with this {@link TableMark}. */
+    /** Writes and fsyncs a meta file for a table with this {@link SnapshotMark}. */
     static void write(Path path, SnapshotMeta meta, String mark) throws IOException {
         LocalFileMeta table = LocalFileMeta.newBuilder()
                 .setUserMeta(ByteString.copyFromUtf8(mark))

@@ -210,7 +210,7 @@ public final class StorageInspection {
         }
         try {
             LoadedSnapshot loaded = tables.check(snapshot.offsets());
-            Optional<String> contradiction = TableMark.contradiction(content.table(), loaded.summary());
+            Optional<String> contradiction = SnapshotMark.contradiction(content.table(), loaded.summary());
             if (contradiction.isPresent()) {
                 throw new DamagedStorageException(snapshot.offsets(), contradiction.get(), REMEDY);
             }

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.table.stopped.Founding;
-import io.tidemark.table.stopped.FoundingPlan;
-import io.tidemark.table.stopped.FoundingPlan.Standing;
+import io.tidemark.table.stopped.OfflineBootstrap;
+import io.tidemark.table.stopped.BootstrapPlan;
+import io.tidemark.table.stopped.BootstrapPlan.Standing;
 import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.table.snapshot.OffsetSnapshotWriter;
 import io.tidemark.table.snapshot.SnapshotOrigin;
-import io.tidemark.raft.BackupFounding;
+import io.tidemark.raft.BackupBootstrap;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.MemberAddress;
-import io.tidemark.raft.SurvivorFounding;
+import io.tidemark.raft.SurvivorBootstrap;
 import io.tidemark.raft.TestSettings;
 import io.tidemark.raft.identity.BootstrapFile;
 import io.tidemark.raft.identity.BootstrapRecord;
@@ -67,7 +67,7 @@ class SingleNodeBootstrapTest {
         String cluster = joinCluster();
         NewStorage.create(directory);
 
-        assertThatThrownBy(() -> SurvivorFounding.prepare(settings(), false))
+        assertThatThrownBy(() -> SurvivorBootstrap.prepare(settings(), false))
                 .isInstanceOf(IOException.class)
                 .hasMessageContainingAll("knows of no voter", cluster);
     }
@@ -107,11 +107,11 @@ class SingleNodeBootstrapTest {
         String cluster = joinCluster();
         storeWithVoter(own);
         Files.writeString(directory.identityFile(), "damaged");
-        assertThatThrownBy(() -> SurvivorFounding.prepare(settings(), false))
+        assertThatThrownBy(() -> SurvivorBootstrap.prepare(settings(), false))
                 .isInstanceOf(IOException.class)
                 .hasMessageContainingAll("identity", "restore any node's consumerOffset.json as a backup");
 
-        try (Founding bootstrap = BackupFounding.prepare(settings(), backup(), true)) {
+        try (OfflineBootstrap bootstrap = BackupBootstrap.prepare(settings(), backup(), true)) {
             assertThat(bootstrap.plan().standing()).isEqualTo(Standing.USED);
             assertThat(bootstrap.carryOut("")).isNotEqualTo(cluster);
         }
@@ -122,7 +122,7 @@ class SingleNodeBootstrapTest {
     void aRestoreKeepsClaimsAndTheirUnseenChanges() throws Exception {
         table.apply(2, 1, 1_000, editor -> editor.putClaim("", new Claimant(1, "host:10911", 9, false), 1_000));
         table.apply(3, 1, 1_000, editor -> editor.putHeld("orders@billing", 0, 2));
-        try (Founding bootstrap = BackupFounding.prepare(settings(), backup(), true)) {
+        try (OfflineBootstrap bootstrap = BackupBootstrap.prepare(settings(), backup(), true)) {
             assertThat(bootstrap.carryOut("")).isNotEmpty();
         }
 
@@ -137,7 +137,7 @@ class SingleNodeBootstrapTest {
         String cluster = joinCluster();
         Instant before = Instant.now();
         String bootstrapped;
-        try (Founding bootstrap = BackupFounding.prepare(settings(), backup(), true)) {
+        try (OfflineBootstrap bootstrap = BackupBootstrap.prepare(settings(), backup(), true)) {
             bootstrapped = bootstrap.carryOut("drill");
         }
 
@@ -157,11 +157,11 @@ class SingleNodeBootstrapTest {
     @Test
     void partialExportIsRejectedAsABackup() throws Exception {
         Path all = written(SnapshotOrigin.export("older", true));
-        try (Founding bootstrap = BackupFounding.prepare(settings(), all, false)) {
+        try (OfflineBootstrap bootstrap = BackupBootstrap.prepare(settings(), all, false)) {
             assertThat(bootstrap.plan().positions()).isEqualTo(1);
         }
         Path some = written(SnapshotOrigin.export("older", false));
-        assertThatThrownBy(() -> BackupFounding.prepare(settings(), some, false))
+        assertThatThrownBy(() -> BackupBootstrap.prepare(settings(), some, false))
                 .isInstanceOf(IOException.class)
                 .hasMessageContainingAll(some.toString(), "partial export", "offsets import");
     }
@@ -177,8 +177,8 @@ class SingleNodeBootstrapTest {
         }
     }
 
-    private FoundingPlan restoration() throws IOException {
-        try (Founding bootstrap = BackupFounding.prepare(settings(), backup(), false)) {
+    private BootstrapPlan restoration() throws IOException {
+        try (OfflineBootstrap bootstrap = BackupBootstrap.prepare(settings(), backup(), false)) {
             return bootstrap.plan();
         }
     }
@@ -196,8 +196,8 @@ class SingleNodeBootstrapTest {
         return file;
     }
 
-    private FoundingPlan recovery() throws IOException {
-        try (Founding bootstrap = SurvivorFounding.prepare(settings(), false)) {
+    private BootstrapPlan recovery() throws IOException {
+        try (OfflineBootstrap bootstrap = SurvivorBootstrap.prepare(settings(), false)) {
             return bootstrap.plan();
         }
     }

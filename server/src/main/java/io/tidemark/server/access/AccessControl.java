@@ -100,9 +100,9 @@ public final class AccessControl {
      * Authenticates the sender of a request.
      *
      * @param connection the client that sent the request, before authentication
-     * @throws NoPermissionException if the signature is wrong, or is required and missing
+     * @throws UnauthorizedException if the signature is wrong, or is required and missing
      */
-    public Caller identify(RemotingCommand request, Caller connection) throws NoPermissionException {
+    public Caller identify(RemotingCommand request, Caller connection) throws UnauthorizedException {
         if (accounts == null || connection.equals(Caller.NODE)) {
             return connection;
         }
@@ -111,7 +111,7 @@ public final class AccessControl {
         // RocketMQ's C++ and Python clients always sign, with an empty key when they have no credentials.
         if (accessKey == null || accessKey.isEmpty()) {
             if (present.find(Caller.ANONYMOUS).isEmpty()) {
-                throw new NoPermissionException(
+                throw new UnauthorizedException(
                         connection,
                         "account",
                         "the request is not signed, and this node requires an account: " + FieldName.ACCESS_KEY
@@ -120,7 +120,7 @@ public final class AccessControl {
             return connection;
         }
         if (!present.hasSigned(accessKey, request)) {
-            throw new NoPermissionException(
+            throw new UnauthorizedException(
                     connection,
                     "signature",
                     FieldName.ACCESS_KEY + "=" + InvalidFieldException.shown(accessKey)
@@ -133,9 +133,9 @@ public final class AccessControl {
      * Checks that an authenticated caller has the required permissions.
      *
      * @param needs supplies the required permissions; called only if accounts are configured
-     * @throws NoPermissionException if a permission is missing; the message names the first one
+     * @throws UnauthorizedException if a permission is missing; the message names the first one
      */
-    public void require(Caller caller, Supplier<List<Need>> needs) throws NoPermissionException {
+    public void require(Caller caller, Supplier<List<Need>> needs) throws UnauthorizedException {
         if (accounts == null || caller.equals(Caller.NODE)) {
             return;
         }
@@ -145,7 +145,7 @@ public final class AccessControl {
                 boolean denied = account.isPresent()
                         && need.broker().isEmpty()
                         && account.get().isDenied(need.topic(), need.group());
-                throw new NoPermissionException(
+                throw new UnauthorizedException(
                         caller,
                         caller.isAnonymous() ? "account" : "permission",
                         "account=" + caller.account() + " lacks the permission " + need

@@ -3,7 +3,7 @@ package io.tidemark.server.access;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.version.Releases;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +85,7 @@ public final class Rejections {
     }
 
     /** Records a request without permission, if a plug-in could have sent it. */
-    public void add(RemotingCommand request, NoPermissionException rejection) {
+    public void add(RemotingCommand request, UnauthorizedException rejection) {
         boolean isSigned = !request.extFields().getOr(FieldName.ACCESS_KEY, "").isEmpty();
         Reason reason = !isSigned
                 ? Reason.UNSIGNED
@@ -117,14 +117,14 @@ public final class Rejections {
     }
 
     /** Returns the clients that have been rejected for some seconds, and still are. */
-    public synchronized List<Rejection> lasting() {
+    public synchronized List<RejectedClient> lasting() {
         long nowMillis = monotonicMillis.getAsLong();
         clients.values().removeIf(period -> nowMillis - period.lastMillis() >= EXPIRY_MILLIS);
         return clients.entrySet().stream()
                 .filter(entry ->
                         entry.getValue().lastMillis() - entry.getValue().firstMillis() >= LASTING_MILLIS)
                 .map(Map.Entry::getKey)
-                .map(client -> new Rejection(
+                .map(client -> new RejectedClient(
                         client.address(),
                         client.broker(),
                         "Tidemark rejects requests from " + client.address() + ": " + client.reason().cause + ".",

@@ -10,7 +10,7 @@ import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.server.guard.OperatorChange.Target;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.scan.ScanResponder;
@@ -42,11 +42,11 @@ public final class ChangeGuard {
 
     private final BrokerNames names;
     private final BrokerMembers members;
-    private final Lag lag;
+    private final NodeLag lag;
     private final TableScans scans;
     private final Committers committers;
 
-    public ChangeGuard(BrokerNames names, BrokerMembers members, Lag lag, TableScans scans, Committers committers) {
+    public ChangeGuard(BrokerNames names, BrokerMembers members, NodeLag lag, TableScans scans, Committers committers) {
         this.names = names;
         this.members = members;
         this.lag = lag;
@@ -60,7 +60,7 @@ public final class ChangeGuard {
     }
 
     /** Passes on the objection to a change, if there is one. Fails the exchange instead if the table cannot be read. */
-    public void check(OperatorChange change, RequestExchange exchange, Consumer<Optional<Objection>> result) {
+    public void check(OperatorChange change, RequestExchange exchange, Consumer<Optional<ChangeObjection>> result) {
         TableFacts table = new TableFacts(change.targets());
         if (objection(change, table, exchange).isEmpty()) {
             result.accept(Optional.empty());
@@ -124,10 +124,10 @@ public final class ChangeGuard {
     }
 
     private void scan(
-            Supplier<Optional<Objection>> objection,
+            Supplier<Optional<ChangeObjection>> objection,
             BiConsumer<String, OffsetRow> reader,
             RequestExchange exchange,
-            Consumer<Optional<Objection>> result) {
+            Consumer<Optional<ChangeObjection>> result) {
         scans.submit(exchange, Consistency.LINEARIZABLE, new TableScan() {
             @Override
             public void row(String row, OffsetRow offsets) {
@@ -136,8 +136,8 @@ public final class ChangeGuard {
 
             @Override
             public void respond(ScanResponder table) {
-                Optional<Objection> found = objection.get();
-                if (found.filter(Objection::mayPass).isPresent()) {
+                Optional<ChangeObjection> found = objection.get();
+                if (found.filter(ChangeObjection::mayPass).isPresent()) {
                     // The topic may have been created just now, or the broker may be reconnecting after an election.
                     lag.afterEarlyReports(() -> decideAgain(objection, exchange, result));
                 } else {
@@ -153,7 +153,7 @@ public final class ChangeGuard {
     }
 
     private static void decideAgain(
-            Supplier<Optional<Objection>> objection, RequestExchange exchange, Consumer<Optional<Objection>> result) {
+            Supplier<Optional<ChangeObjection>> objection, RequestExchange exchange, Consumer<Optional<ChangeObjection>> result) {
         try {
             result.accept(objection.get());
         } catch (RuntimeException e) {
@@ -162,12 +162,12 @@ public final class ChangeGuard {
         }
     }
 
-    private static Consumer<Optional<Objection>> rejectOr(Runnable propose, RequestExchange exchange) {
+    private static Consumer<Optional<ChangeObjection>> rejectOr(Runnable propose, RequestExchange exchange) {
         return objection -> objection.ifPresentOrElse(
                 found -> exchange.fail(ErrorKind.REFUSED, found.reason().get()), propose);
     }
 
-    private Optional<Objection> objection(OperatorChange change, TableFacts table, RequestExchange exchange) {
+    private Optional<ChangeObjection> objection(OperatorChange change, TableFacts table, RequestExchange exchange) {
         return rules().objection(change, table, rows -> committers.otherThan(exchange, rows));
     }
 

@@ -61,7 +61,7 @@ final class ChangeRules {
     }
 
     /** @param committers finds a connected client that commits to any of some rows */
-    Optional<Objection> objection(
+    Optional<ChangeObjection> objection(
             OperatorChange change, TableFacts table, Function<Set<String>, Optional<Committers.Running>> committers) {
         return observing(change)
                 .or(() -> absent(change))
@@ -69,11 +69,11 @@ final class ChangeRules {
                 .or(() -> overwritten(change, committers));
     }
 
-    private Optional<Objection> observing(OperatorChange change) {
+    private Optional<ChangeObjection> observing(OperatorChange change) {
         List<String> observers = claimedBrokers(change, (broker, target) -> broker.observing());
         return observers.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Objection(() -> whyObserving(change, observers), false));
+                : Optional.of(new ChangeObjection(() -> whyObserving(change, observers), false));
     }
 
     private String whyObserving(OperatorChange change, List<String> observers) {
@@ -104,13 +104,13 @@ final class ChangeRules {
      * Nothing orders a change that waits for a master and the changes made at that master meanwhile. A slave that acts as master can
      * serve a reset, but the returning master would bring deleted offsets back.
      */
-    private Optional<Objection> absent(OperatorChange change) {
+    private Optional<ChangeObjection> absent(OperatorChange change) {
         List<String> absent =
                 claimedBrokers(change, (broker, target) -> isSilent(broker) || (broker.acting() && target.removes()));
         if (absent.isEmpty() || change.queueIfAbsent()) {
             return Optional.empty();
         }
-        return Optional.of(new Objection(
+        return Optional.of(new ChangeObjection(
                 () -> "the master of " + Words.some(absent)
                         + " is not in contact with Tidemark, so the change cannot take effect now."
                         + " If the master runs, use mqadmin, or else wait until it is attached. To store the change until then, "
@@ -138,7 +138,7 @@ final class ChangeRules {
      * A group keeps its positions in queues that its topic has lost. They must not block a change of the whole group, so such a
      * position counts only if the operator asks to create it, or if the change has no other.
      */
-    private Optional<Objection> lacking(OperatorChange change, TableFacts table) {
+    private Optional<ChangeObjection> lacking(OperatorChange change, TableFacts table) {
         List<Target> targets = change.targets();
         BitSet lacking = new BitSet();
         BitSet mistaken = new BitSet();
@@ -156,7 +156,7 @@ final class ChangeRules {
                 .boxed()
                 .findFirst()
                 .flatMap(first -> lack(change, targets.get(first), table))
-                .map(reason -> new Objection(reason, true, counted));
+                .map(reason -> new ChangeObjection(reason, true, counted));
     }
 
     /** Returns the description of what the site lacks for a target. */
@@ -245,7 +245,7 @@ final class ChangeRules {
     }
 
     /** A set or an import that reaches no broker with the plug-in is an ordinary commit. */
-    private Optional<Objection> overwritten(
+    private Optional<ChangeObjection> overwritten(
             OperatorChange change, Function<Set<String>, Optional<Committers.Running>> committers) {
         Predicate<Target> isClaimed = target -> claimed.containsKey(target.broker());
         if (!change.isCommit() || change.targets().stream().anyMatch(isClaimed)) {
@@ -255,7 +255,7 @@ final class ChangeRules {
                 .apply(change.targets().stream()
                         .map(target -> target.key().row())
                         .collect(toSet()))
-                .map(running -> new Objection(
+                .map(running -> new ChangeObjection(
                         () -> "a client at " + running.address() + " commits the offsets of group "
                                 + RowKey.group(running.row())
                                 + " in " + RowKey.topic(running.row()) + ", and would overwrite the change."

@@ -8,7 +8,7 @@ import io.tidemark.core.protocol.RequestSigner;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.access.Need;
-import io.tidemark.server.access.NoPermissionException;
+import io.tidemark.server.access.UnauthorizedException;
 import io.tidemark.server.remoting.LocalRequests;
 import java.io.IOException;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class Requester {
         RemotingCommand request = signer.apply(RemotingCommand.request(RequestCode.LIST_GROUPS, 0, ExtFields.EMPTY));
         try {
             return access.allows(access.identify(request, connection), () -> List.of(new Need(Permission.GET, "", "")));
-        } catch (NoPermissionException accountsHaveChanged) {
+        } catch (UnauthorizedException accountsHaveChanged) {
             return false;
         }
     }

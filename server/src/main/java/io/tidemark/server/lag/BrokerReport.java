@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param latest the last report, however old; null if this node has none
  * @param beforeRestart the last report before an interruption in the last minute, after which the broker may measure
  *     from zero
- * @param silentMillis for how long the broker has not reported; {@link PositionLag#UNKNOWN} unless {@link #isSilent}
+ * @param silentMillis for how long the broker has not reported; {@link PositionStanding#UNKNOWN} unless {@link #isSilent}
  * @param observer the master's address if the broker only observes, and otherwise null
  */
 record BrokerReport(
@@ -23,11 +23,11 @@ record BrokerReport(
         long silentMillis,
         @Nullable String observer) {
     /** A broker without a claim, from which no report is expected. */
-    static final BrokerReport UNCLAIMED = new BrokerReport(null, null, PositionLag.UNKNOWN, null);
+    static final BrokerReport UNCLAIMED = new BrokerReport(null, null, PositionStanding.UNKNOWN, null);
 
     /** Whether the broker has a claim, but no fresh report under it. */
     boolean isSilent() {
-        return silentMillis != PositionLag.UNKNOWN;
+        return silentMillis != PositionStanding.UNKNOWN;
     }
 
     /** Returns the keys of the rows with a queue that no consumer may have taken, or may read. */

@@ -64,7 +64,7 @@ final class GroupActivity {
         long out = seen.last().read() - seen.base().read();
         long unread = seen.last().unread();
         long catchUpMillis =
-                unread == 0 ? 0 : out > in ? (long) ((double) unread * millis / (out - in)) : PositionLag.UNKNOWN;
+                unread == 0 ? 0 : out > in ? (long) ((double) unread * millis / (out - in)) : PositionStanding.UNKNOWN;
         return new GroupRates(perSecond(in, millis), perSecond(out, millis), catchUpMillis);
     }
 

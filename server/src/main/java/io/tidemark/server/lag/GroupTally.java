@@ -1,7 +1,7 @@
 package io.tidemark.server.lag;
 
-import static io.tidemark.server.lag.PositionLag.UNKNOWN;
-import static io.tidemark.server.lag.PositionLag.orNull;
+import static io.tidemark.server.lag.PositionStanding.UNKNOWN;
+import static io.tidemark.server.lag.PositionStanding.orNull;
 
 import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
@@ -83,7 +83,7 @@ public final class GroupTally {
         silentMillis = Math.max(silentMillis, row.unknownMillis());
         LagSum ofRow = new LagSum();
         for (int i = 0; i < offsets.size(); i++) {
-            PositionLag position = row.lastKnown(i);
+            PositionStanding position = row.lastKnown(i);
             if (row.isUnknown() || !position.isReported()) {
                 unknownPositions++;
             }
@@ -100,7 +100,7 @@ public final class GroupTally {
         addBroker(row);
     }
 
-    private void add(RowLag row, int queueId, PositionLag position, LagSum ofRow) {
+    private void add(RowLag row, int queueId, PositionStanding position, LagSum ofRow) {
         if (position.status().severity() > status.severity()) {
             status = position.status();
         }
@@ -164,7 +164,7 @@ public final class GroupTally {
         return someStatusLost && !standing().hasStatus();
     }
 
-    /** Returns the sum of the known lags, or {@link PositionLag#UNKNOWN} if it is 0 and some lag is unknown. */
+    /** Returns the sum of the known lags, or {@link PositionStanding#UNKNOWN} if it is 0 and some lag is unknown. */
     public long lag() {
         return current.lag();
     }

@@ -30,7 +30,7 @@ public record LagSample(
     static final LagSample NONE = new LagSample(Map.of(), 0, List.of(), List.of(), 0, 0);
 
     /**
-     * One group. Any number may be {@link PositionLag#UNKNOWN}. While a broker is silent, the status, the lag and the
+     * One group. Any number may be {@link PositionStanding#UNKNOWN}. While a broker is silent, the status, the lag and the
      * totals are the last known ones.
      *
      * @param status null if the status is unknown and the node has no last known one
@@ -53,11 +53,11 @@ public record LagSample(
                     lag,
                     lagMillis,
                     Math.max(0, unknownMillis) + millis,
-                    PositionLag.UNKNOWN,
+                    PositionStanding.UNKNOWN,
                     deadLetters,
-                    PositionLag.UNKNOWN,
+                    PositionStanding.UNKNOWN,
                     expired,
-                    new Reading(PositionLag.UNKNOWN, GroupRates.UNKNOWN, reading.limit(), reading.causes()));
+                    new Reading(PositionStanding.UNKNOWN, GroupRates.UNKNOWN, reading.limit(), reading.causes()));
         }
     }
 
@@ -69,7 +69,7 @@ public record LagSample(
      */
     public record Reading(long uncommitted, GroupRates rates, LagLimit limit, Set<String> causes) {}
 
-    /** The last known lag of one row of the table. Either number may be {@link PositionLag#UNKNOWN}. */
+    /** The last known lag of one row of the table. Either number may be {@link PositionStanding#UNKNOWN}. */
     public record Row(String key, long lag, long lagMillis) {}
 
     /** Returns this sample with every group omitted. */
@@ -145,7 +145,7 @@ public record LagSample(
     private static List<Row> rows(Collection<GroupTally> tallies, int rowsMax) {
         return tallies.stream()
                 .flatMap(tally -> tally.rows().stream())
-                .filter(row -> row.lag() != PositionLag.UNKNOWN)
+                .filter(row -> row.lag() != PositionStanding.UNKNOWN)
                 .sorted(Comparator.comparingLong(Row::lag).reversed().thenComparing(Row::key))
                 .limit(rowsMax)
                 .toList();

@@ -74,7 +74,7 @@ final class ReportInbox implements AutoCloseable {
         peers = members;
     }
 
-    /** See {@link Lag#report}. */
+    /** See {@link NodeLag#report}. */
     CompletableFuture<Optional<StoreFailure>> fromBroker(String broker, long token, long sequence, byte[] body) {
         Received report = new Received(broker, token, sequence, body, new CompletableFuture<>());
         if (admit(report)) {

@@ -118,7 +118,7 @@ final class Reports {
                 report,
                 restart != null && isRestarting(claim.broker(), restart) ? restart.before() : null,
                 report.token() == claim.token() && report.isFresh(nowNanos)
-                        ? PositionLag.UNKNOWN
+                        ? PositionStanding.UNKNOWN
                         : report.ageMillis(nowNanos),
                 observer);
     }

@@ -1,6 +1,6 @@
 package io.tidemark.server.lag;
 
-import static io.tidemark.server.lag.PositionLag.UNKNOWN;
+import static io.tidemark.server.lag.PositionStanding.UNKNOWN;
 
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.LagCause;
@@ -56,14 +56,14 @@ public final class RowDetails {
                 : details.readable().getOrDefault(RowKey.topic(key), Long.MAX_VALUE);
     }
 
-    /** Returns the figures of the row's group on its broker, each of which may be {@link PositionLag#UNKNOWN}. */
+    /** Returns the figures of the row's group on its broker, each of which may be {@link PositionStanding#UNKNOWN}. */
     public QueueDetails.Group group() {
         return details == null
                 ? UNKNOWN_GROUP
                 : details.groups().getOrDefault(RowKey.group(key), details.truncated() ? UNKNOWN_GROUP : QUIET_GROUP);
     }
 
-    /** Returns the number of a queue's messages that were deleted unread, or {@link PositionLag#UNKNOWN}. */
+    /** Returns the number of a queue's messages that were deleted unread, or {@link PositionStanding#UNKNOWN}. */
     public long expired(int queueId) {
         QueueDetails.Position position = RowLag.find(positions, queueId, QueueDetails.Position::queueId);
         if (position != null) {

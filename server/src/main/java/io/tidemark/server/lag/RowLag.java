@@ -1,6 +1,6 @@
 package io.tidemark.server.lag;
 
-import static io.tidemark.server.lag.PositionLag.UNKNOWN;
+import static io.tidemark.server.lag.PositionStanding.UNKNOWN;
 
 import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
@@ -135,7 +135,7 @@ public final class RowLag {
         return broker.observer();
     }
 
-    /** Returns for how long the row's broker has not reported, or {@link PositionLag#UNKNOWN} unless it is silent. */
+    /** Returns for how long the row's broker has not reported, or {@link PositionStanding#UNKNOWN} unless it is silent. */
     public long unknownMillis() {
         return broker.silentMillis();
     }
@@ -155,7 +155,7 @@ public final class RowLag {
         return withoutOffset;
     }
 
-    /** Returns the number of a queue's messages that were deleted unread, or {@link PositionLag#UNKNOWN}. */
+    /** Returns the number of a queue's messages that were deleted unread, or {@link PositionStanding#UNKNOWN}. */
     public long expired(int queueId) {
         return Math.min(details.expired(queueId), isUnreadDeadLetters() ? 0 : Long.MAX_VALUE);
     }
@@ -173,7 +173,7 @@ public final class RowLag {
     }
 
     /** Returns the lag and status of the row's i-th position. */
-    public PositionLag position(int i) {
+    public PositionStanding position(int i) {
         return current(lastKnown(i));
     }
 
@@ -189,19 +189,19 @@ public final class RowLag {
     }
 
     /** Returns the lag and status of one of the {@link #queuesWithoutOffset}. */
-    public PositionLag position(Queue queue) {
+    public PositionStanding position(Queue queue) {
         return current(lastKnown(queue));
     }
 
-    private PositionLag current(PositionLag lastKnown) {
-        return isUnknown() ? PositionLag.unknown(lastKnown.status()) : lastKnown;
+    private PositionStanding current(PositionStanding lastKnown) {
+        return isUnknown() ? PositionStanding.unknown(lastKnown.status()) : lastKnown;
     }
 
     /**
      * Derives a queue without an offset from the last report. It stalls only if the broker gives a cause, because running
      * consumers may have started at its end, or may read only some queues by design.
      */
-    PositionLag lastKnown(Queue queue) {
+    PositionStanding lastKnown(Queue queue) {
         if (queue.queueId() >= unreadableFrom) {
             return removed(queue, GroupStatus.IDLE, queue.end() - queue.start());
         }
@@ -232,10 +232,10 @@ public final class RowLag {
     }
 
     /** Derives the i-th position from the last report, however old that is. */
-    PositionLag lastKnown(int i) {
+    PositionStanding lastKnown(int i) {
         Queue queue = find(queues, offsets.queueId(i), Queue::queueId);
         if (queue == null) {
-            return PositionLag.unknown(withoutLag(i));
+            return PositionStanding.unknown(withoutLag(i));
         }
         Backlog backlog = find(backlogs, offsets.queueId(i), Backlog::queueId);
         // The stored offset stays behind the broker's while the nodes reject writes.
@@ -249,7 +249,7 @@ public final class RowLag {
             // The broker has no lag in this queue, or does not know the group.
             return isRunningWithoutLag()
                     ? explained(queue, GroupStatus.OK, 0, 0, false)
-                    : PositionLag.unknown(withoutLag(i));
+                    : PositionStanding.unknown(withoutLag(i));
         }
         if (lag == 0 || (backlog != null && backlog.filtered() && !isResetBack(i, backlog))) {
             // A consumer that has passed the reported end shows that the queue has grown since.
@@ -281,13 +281,13 @@ public final class RowLag {
     }
 
     /** As in {@code mqadmin}, the messages of a queue that consumers cannot read are not lag. */
-    private PositionLag removed(Queue queue, GroupStatus status, long unread) {
-        return new PositionLag(
+    private PositionStanding removed(Queue queue, GroupStatus status, long unread) {
+        return new PositionStanding(
                 status, queue.start(), queue.end(), 0, 0, reportAgeMillis, LagCause.REMOVED_QUEUE, unread);
     }
 
     /** Adds the cause to a queue, and corrects the status that its offset alone would give it. */
-    private PositionLag explained(Queue queue, GroupStatus status, long lag, long lagMillis, boolean resetWaiting) {
+    private PositionStanding explained(Queue queue, GroupStatus status, long lag, long lagMillis, boolean resetWaiting) {
         boolean stuck = status == GroupStatus.STALLED || status == GroupStatus.STOPPED;
         LagCause cause = cause(queue, status, resetWaiting);
         GroupStatus corrected = status;
@@ -298,7 +298,7 @@ public final class RowLag {
         } else if (stuck && isRestricted(queue)) {
             corrected = GroupStatus.STOPPED;
         }
-        return new PositionLag(corrected, queue.start(), queue.end(), lag, lagMillis, reportAgeMillis, cause, 0);
+        return new PositionStanding(corrected, queue.start(), queue.end(), lag, lagMillis, reportAgeMillis, cause, 0);
     }
 
     /** Subscriptions change in a deployment, so they explain only a stuck queue. Different filters drop messages at once. */
@@ -335,7 +335,7 @@ public final class RowLag {
      *
      * @param alsoBlocked whether to count those of a blocked push consumer
      */
-    public long uncommitted(PositionLag position, int queueId, boolean alsoBlocked) {
+    public long uncommitted(PositionStanding position, int queueId, boolean alsoBlocked) {
         QueueDetails.Read read = details.read(queueId);
         boolean counts = read != null
                 && (read.kind() == QueueDetails.Read.UNCOMMITTED
@@ -345,9 +345,9 @@ public final class RowLag {
 
     /**
      * Returns the most messages that a skip of a queue's waiting message makes its consumer process again.
-     * {@link PositionLag#UNKNOWN} unless the consumer was given that message, and has not finished it.
+     * {@link PositionStanding#UNKNOWN} unless the consumer was given that message, and has not finished it.
      */
-    public long skipRepeats(PositionLag position, int queueId) {
+    public long skipRepeats(PositionStanding position, int queueId) {
         QueueDetails.Read read = details.read(queueId);
         if (read == null
                 || position.status() != GroupStatus.STALLED
@@ -395,7 +395,7 @@ public final class RowLag {
         return client == null ? UNKNOWN : workers.queuedMillis(RowKey.group(key), client.id(), reported.turns());
     }
 
-    private static long pulledOfLag(PositionLag position, QueueDetails.Read read) {
+    private static long pulledOfLag(PositionStanding position, QueueDetails.Read read) {
         return position.isReported()
                 ? Math.max(0, position.lag() - Math.max(0, position.queueEnd() - read.pulled()))
                 : 0;

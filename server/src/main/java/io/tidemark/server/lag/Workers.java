@@ -25,7 +25,7 @@ final class Workers {
     }
 
     /**
-     * Returns for how long the messages that a consumer now finishes have waited for its threads, or {@link PositionLag#UNKNOWN}.
+     * Returns for how long the messages that a consumer now finishes have waited for its threads, or {@link PositionStanding#UNKNOWN}.
      *
      * @param also the turns of a report that counts even if it is old
      */
@@ -35,6 +35,6 @@ final class Workers {
                 .filter(worker -> worker.clientId().equals(clientId))
                 .mapToLong(QueueTurns.Worker::queuedMillis)
                 .max()
-                .orElse(PositionLag.UNKNOWN);
+                .orElse(PositionStanding.UNKNOWN);
     }
 }

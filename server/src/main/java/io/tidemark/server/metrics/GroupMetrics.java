@@ -6,7 +6,7 @@ import io.tidemark.server.lag.GroupRates;
 import io.tidemark.server.lag.LagSample;
 import io.tidemark.server.lag.LagSample.Group;
 import io.tidemark.server.lag.LagSample.Row;
-import io.tidemark.server.lag.PositionLag;
+import io.tidemark.server.lag.PositionStanding;
 import io.tidemark.server.request.BrokerNames;
 import java.util.List;
 import java.util.function.Function;
@@ -121,7 +121,7 @@ final class GroupMetrics {
         header(name, help);
         for (T item : items) {
             long number = value.applyAsLong(item);
-            if (number != PositionLag.UNKNOWN) {
+            if (number != PositionStanding.UNKNOWN) {
                 line(
                         name,
                         '{' + labels.apply(item) + '}',

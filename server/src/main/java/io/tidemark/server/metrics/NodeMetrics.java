@@ -7,7 +7,7 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreObserver;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.http.HttpResource;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.remoting.RequestObserver;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NodeStore;
@@ -49,7 +49,7 @@ public final class NodeMetrics implements AutoCloseable {
     private BrokerNames brokerNames = new BrokerNames("");
 
     /** Null until {@link #watchGroups} is called. */
-    private @Nullable Lag lag;
+    private @Nullable NodeLag lag;
 
     /** Created on the first scrape, because initializing JMX would slow the node's startup. */
     private @Nullable JvmMeters jvm;
@@ -97,7 +97,7 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /** Adds the lag and status of consumer groups. Call once. */
-    public synchronized void watchGroups(Lag source) {
+    public synchronized void watchGroups(NodeLag source) {
         lag = source;
     }
 

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.Tags;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.server.verdict.BrokerMembers;
-import io.tidemark.server.verdict.Takeover;
+import io.tidemark.server.verdict.TakeoverNote;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -71,7 +71,7 @@ final class VerdictMeters {
     private void refreshCounters() {
         Set<Counter> current = new HashSet<>();
         members.takeovers().forEach((broker, totals) -> {
-            for (String outcome : Takeover.OUTCOMES) {
+            for (String outcome : TakeoverNote.OUTCOMES) {
                 current.add(raise(
                         Counter.builder("tidemark.broker.takeovers")
                                 .description("Promotions and restarts of the broker's master")

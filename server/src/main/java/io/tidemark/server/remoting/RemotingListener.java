@@ -12,7 +12,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.audit.AuditLog;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.limit.ClientLimits;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NodeStore;
@@ -77,7 +77,7 @@ public final class RemotingListener implements AutoCloseable {
             ListenSettings settings,
             @Nullable ServerTls tls,
             NodeStore store,
-            Lag lag,
+            NodeLag lag,
             String brokerName,
             String clientAddress,
             AccessControl access,
@@ -120,7 +120,7 @@ public final class RemotingListener implements AutoCloseable {
     public static RemotingListener start(
             ListenSettings settings,
             NodeStore store,
-            Lag lag,
+            NodeLag lag,
             String brokerName,
             String clientAddress,
             AccessControl access,

@@ -1,7 +1,7 @@
 package io.tidemark.server.request;
 
 import io.tidemark.table.Claim;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class BrokerStates {
                         claim.progress().skipped(),
                         claim.unseenChanges())
                 .withObserving(claim.observing());
-        Notice notice = claim.notice();
+        StoredNotice notice = claim.notice();
         return notice == null ? broker : broker.withNotice(notice.kind(), notice.text(), notice.ageMillis(nowMillis));
     }
 }

@@ -1,10 +1,10 @@
 package io.tidemark.server.request;
 
 import io.tidemark.raft.OffsetStore;
-import io.tidemark.history.History;
+import io.tidemark.history.OffsetHistory;
 
 /** All that a node serves requests from: the replicated table, and its own record of the table's past. */
 public interface NodeStore extends OffsetStore {
 
-    History history();
+    OffsetHistory history();
 }

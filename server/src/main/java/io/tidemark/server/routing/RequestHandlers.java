@@ -49,7 +49,7 @@ import io.tidemark.server.handler.rocketmq.GetAllConsumerOffsetHandler;
 import io.tidemark.server.handler.rocketmq.NameHandlers;
 import io.tidemark.server.handler.rocketmq.RocketMqResetHandler;
 import io.tidemark.server.handler.rocketmq.TopicHandlers;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NodeStore;
 import io.tidemark.server.request.RequestHandler;
@@ -66,7 +66,7 @@ public final class RequestHandlers {
     /** Returns all handlers, by request code. */
     public static Map<Integer, RequestHandler> of(
             NodeStore store,
-            Lag lag,
+            NodeLag lag,
             BrokerMembers members,
             BrokerNames brokers,
             String clientAddress,
@@ -175,7 +175,7 @@ public final class RequestHandlers {
                 entry(RequestCode.RETIRE_MEMBERS, verdicts::retire));
     }
 
-    private static Map<Integer, RequestHandler> lag(Lag lag, BrokerNames brokers, TableScans scans) {
+    private static Map<Integer, RequestHandler> lag(NodeLag lag, BrokerNames brokers, TableScans scans) {
         return Map.ofEntries(
                 entry(RequestCode.REPORT_QUEUES, new ReportQueuesHandler(brokers, lag)),
                 entry(RequestCode.LIST_GROUP_LAG, new ListGroupLagHandler(brokers, scans, lag)),
@@ -184,7 +184,7 @@ public final class RequestHandlers {
 
     /** Returns the handlers for the group queries that RocketMQ's tools send to a broker. */
     private static Map<Integer, RequestHandler> queriesOfTools(
-            Lag lag, BrokerNames brokers, String clientAddress, TableScans scans) {
+            NodeLag lag, BrokerNames brokers, String clientAddress, TableScans scans) {
         NameHandlers names = new NameHandlers(brokers, scans, clientAddress);
         return Map.ofEntries(
                 entry(RequestCode.GET_CONSUME_STATS, new ConsumeStatsHandler(brokers, scans, lag)),

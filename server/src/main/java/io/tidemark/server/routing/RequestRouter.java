@@ -7,7 +7,7 @@ import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Caller;
-import io.tidemark.server.access.NoPermissionException;
+import io.tidemark.server.access.UnauthorizedException;
 import io.tidemark.server.access.Rejections;
 import io.tidemark.server.request.ReadBarrier;
 import io.tidemark.server.request.RequestExchange;
@@ -107,7 +107,7 @@ public final class RequestRouter {
             if (barrier != null && served.writesOffsets()) {
                 barrier.addWrite(exchange);
             }
-        } catch (NoPermissionException e) {
+        } catch (UnauthorizedException e) {
             audit.rejected(served, e.caller(), e.remark());
             access.rejections().add(request, e);
             exchange.fail(

@@ -6,7 +6,7 @@ import io.tidemark.advice.spelling.GroupPattern;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.server.lag.LagLimit;
 import io.tidemark.server.lag.MeteredGroups;
-import io.tidemark.server.lag.PositionLag;
+import io.tidemark.server.lag.PositionStanding;
 import io.tidemark.server.settings.Setting.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -172,11 +172,11 @@ final class Kinds {
         requireValue(parts.matches());
         long number = Long.parseLong(parts.group(2));
         LagLimit limit = switch (parts.group(3)) {
-            case "" -> new LagLimit(number, PositionLag.UNKNOWN);
-            case "s" -> new LagLimit(PositionLag.UNKNOWN, TimeUnit.SECONDS.toMillis(number));
-            case "m" -> new LagLimit(PositionLag.UNKNOWN, TimeUnit.MINUTES.toMillis(number));
-            case "h" -> new LagLimit(PositionLag.UNKNOWN, TimeUnit.HOURS.toMillis(number));
-            default -> new LagLimit(PositionLag.UNKNOWN, TimeUnit.DAYS.toMillis(number));
+            case "" -> new LagLimit(number, PositionStanding.UNKNOWN);
+            case "s" -> new LagLimit(PositionStanding.UNKNOWN, TimeUnit.SECONDS.toMillis(number));
+            case "m" -> new LagLimit(PositionStanding.UNKNOWN, TimeUnit.MINUTES.toMillis(number));
+            case "h" -> new LagLimit(PositionStanding.UNKNOWN, TimeUnit.HOURS.toMillis(number));
+            default -> new LagLimit(PositionStanding.UNKNOWN, TimeUnit.DAYS.toMillis(number));
         };
         return new MeteredGroups.Limit(new GroupPattern(parts.group(1)), limit);
     }

@@ -9,7 +9,7 @@ import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.advice.verdict.Verdicts;
 import io.tidemark.advice.BrokerFacts;
 import io.tidemark.raft.OffsetStore;
@@ -215,7 +215,7 @@ public final class BrokerMembers {
         int voters = (int) store.status().members().stream()
                 .filter(StoreStatus.Member::voter)
                 .count();
-        List<Rejection> rejected = rejections.lasting();
+        List<RejectedClient> rejected = rejections.lasting();
         List<BrokerCheck> notCovered;
         synchronized (this) {
             expire();
@@ -231,7 +231,7 @@ public final class BrokerMembers {
     }
 
     /** Returns the rejected clients that name a broker. One whose replicas have all been rejected from the start has no verdict. */
-    public List<Rejection> rejections() {
+    public List<RejectedClient> rejections() {
         return rejections.lasting().stream()
                 .filter(rejection -> !rejection.broker().isEmpty())
                 .toList();
@@ -253,7 +253,7 @@ public final class BrokerMembers {
     }
 
     private synchronized BrokerFacts factsOf(
-            String broker, BrokerListBody.@Nullable Broker claim, List<Rejection> rejected, int voters) {
+            String broker, BrokerListBody.@Nullable Broker claim, List<RejectedClient> rejected, int voters) {
         Roster roster = rosters.getOrDefault(broker, new Roster());
         long before = roster.bytes();
         BrokerCheck check = roster.check(

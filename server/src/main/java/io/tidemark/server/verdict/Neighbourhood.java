@@ -2,7 +2,7 @@ package io.tidemark.server.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.advice.verdict.Verdicts;
 import java.util.HashMap;
 import java.util.List;
@@ -80,7 +80,7 @@ final class Neighbourhood {
     }
 
     /** Returns the checks of the brokers that are neither known to have the plug-in nor retired. */
-    List<BrokerCheck> notCovered(Set<String> covered, List<Rejection> rejections, long nowMillis) {
+    List<BrokerCheck> notCovered(Set<String> covered, List<RejectedClient> rejections, long nowMillis) {
         return brokers.entrySet().stream()
                 .filter(broker -> !broker.getValue().isRetired && !covered.contains(broker.getKey()))
                 .map(broker -> Verdicts.notCovered(

@@ -2,9 +2,9 @@ package io.tidemark.server.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.advice.verdict.Coverage;
+import io.tidemark.advice.verdict.UncoveredProgress;
 import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.advice.verdict.Verdicts;
 import java.util.LinkedHashMap;
@@ -210,7 +210,7 @@ final class Roster {
         return seats.values().stream().mapToLong(seat -> seat.bytes).sum();
     }
 
-    BrokerCheck check(String broker, Verdicts.@Nullable Claim claim, List<Rejection> rejections, long nowMillis) {
+    BrokerCheck check(String broker, Verdicts.@Nullable Claim claim, List<RejectedClient> rejections, long nowMillis) {
         dropReplaced(nowMillis);
         List<Verdicts.Heard> reports = seats.values().stream()
                 .map(seat -> new Verdicts.Heard(
@@ -230,7 +230,7 @@ final class Roster {
                 : Verdicts.of(broker, claim, reports, rejections, settled);
         return new BrokerCheck(
                 verdict,
-                Coverage.of(reports),
+                UncoveredProgress.of(reports),
                 verdict.verdict() == Verdict.PROTECTED || Verdicts.onlyObserves(verdict),
                 null);
     }

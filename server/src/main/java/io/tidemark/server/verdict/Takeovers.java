@@ -19,7 +19,7 @@ public record Takeovers(Map<String, Long> byOutcome, long avoided, long skipsAvo
     static Optional<Takeovers> in(String note) {
         return BrokerNote.parse(note)
                 .failover()
-                .filter(one -> Takeover.OUTCOMES.contains(one.outcome())
+                .filter(one -> TakeoverNote.OUTCOMES.contains(one.outcome())
                         && !(one.event().isEmpty() && one.isObserved()))
                 .map(one -> new Takeovers(
                         one.event().isEmpty() ? Map.of() : Map.of(one.outcome(), 1L),

@@ -48,7 +48,7 @@ class AccessControlTest {
         access.require(caller, () -> List.of(new Need(COMMIT, "orders", "billing")));
         assertThatThrownBy(() -> access.require(
                         caller, () -> List.of(new Need(COMMIT, "orders", "billing"), new Need(COMMIT, "", "pay"))))
-                .isInstanceOf(NoPermissionException.class)
+                .isInstanceOf(UnauthorizedException.class)
                 .hasMessage("account=billing lacks the permission COMMIT for *@pay");
         assertThat(troubles.lines()).isEmpty();
     }
@@ -76,7 +76,7 @@ class AccessControlTest {
         assertThatThrownBy(() -> access.require(caller, () -> List.of(new Need(COMMIT, "orders", "billing"))))
                 .hasMessage("account=anonymous lacks the permission COMMIT for orders@billing");
         assertThatThrownBy(() -> access.identify(signed("billing", "another one"), SOMEBODY))
-                .isInstanceOf(NoPermissionException.class);
+                .isInstanceOf(UnauthorizedException.class);
     }
 
     @Test
@@ -108,7 +108,7 @@ class AccessControlTest {
         access.refresh();
         assertThat(access.identify(signed("audit", SECRET), SOMEBODY).account()).isEqualTo("audit");
         assertThatThrownBy(() -> access.identify(signed("billing", SECRET), SOMEBODY))
-                .isInstanceOf(NoPermissionException.class);
+                .isInstanceOf(UnauthorizedException.class);
 
         try (CapturedLog log = new CapturedLog(WatchedAccounts.class)) {
             replace("audit.secretKey=" + SECRET + "\naudit.*@*=GTE");

@@ -2,7 +2,7 @@ package io.tidemark.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class RejectionsTest {
         reject("10.0.0.8");
         nowMillis += 3_000;
         reject("10.0.0.8");
-        assertThat(rejections.lasting()).extracting(Rejection::address).containsExactly("10.0.0.8");
+        assertThat(rejections.lasting()).extracting(RejectedClient::address).containsExactly("10.0.0.8");
 
         nowMillis += 7_000;
         reject("10.0.0.7");

@@ -1,6 +1,6 @@
 package io.tidemark.server.lag;
 
-import static io.tidemark.server.lag.PositionLag.UNKNOWN;
+import static io.tidemark.server.lag.PositionStanding.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.table.Claimant;
@@ -43,10 +43,10 @@ class ReadingTest {
     private final Map<String, List<String>> filters = new HashMap<>();
 
     @AutoClose
-    private Lag lag = node(new MeteredGroups(1, false));
+    private NodeLag lag = node(new MeteredGroups(1, false));
 
-    private Lag node(MeteredGroups metered) {
-        return new Lag(store, metered, () -> 120_000 + millis, () -> millis * 1_000_000);
+    private NodeLag node(MeteredGroups metered) {
+        return new NodeLag(store, metered, () -> 120_000 + millis, () -> millis * 1_000_000);
     }
 
     @BeforeEach

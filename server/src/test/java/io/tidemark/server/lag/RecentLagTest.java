@@ -1,6 +1,6 @@
 package io.tidemark.server.lag;
 
-import static io.tidemark.server.lag.PositionLag.UNKNOWN;
+import static io.tidemark.server.lag.PositionStanding.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.table.OffsetRow;

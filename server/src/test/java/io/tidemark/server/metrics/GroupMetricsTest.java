@@ -6,7 +6,7 @@ import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.server.lag.GroupRates;
 import io.tidemark.server.lag.LagLimit;
 import io.tidemark.server.lag.LagSample;
-import io.tidemark.server.lag.PositionLag;
+import io.tidemark.server.lag.PositionStanding;
 import io.tidemark.server.request.BrokerNames;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class GroupMetricsTest {
-    private static final long UNKNOWN = PositionLag.UNKNOWN;
+    private static final long UNKNOWN = PositionStanding.UNKNOWN;
     private static final BrokerNames BROKERS = new BrokerNames("broker-a");
     private static final LagSample SAMPLE = new LagSample(
             Map.of(GroupStatus.STALLED, 1L),

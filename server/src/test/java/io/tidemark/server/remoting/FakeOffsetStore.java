@@ -37,7 +37,7 @@ import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.TableListener;
 import io.tidemark.raft.Watch;
-import io.tidemark.history.History;
+import io.tidemark.history.OffsetHistory;
 import io.tidemark.raft.read.BrokerFeeds;
 import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.PendingRead;
@@ -82,7 +82,7 @@ public final class FakeOffsetStore implements NodeStore, AutoCloseable {
     private final GroupFeeds feeds = new GroupFeeds(System::nanoTime);
     private final BrokerFeeds brokerFeeds = new BrokerFeeds(System::nanoTime, 16 << 20);
     private final Watches watches = new Watches(table, 100);
-    private volatile History history = new ScriptedHistory();
+    private volatile OffsetHistory history = new ScriptedHistory();
     private volatile @Nullable Author lastAuthor;
     private long index;
 
@@ -257,12 +257,12 @@ public final class FakeOffsetStore implements NodeStore, AutoCloseable {
     }
 
     /** Reads history from this one from now on. */
-    public void historyIs(History now) {
+    public void historyIs(OffsetHistory now) {
         history = now;
     }
 
     @Override
-    public History history() {
+    public OffsetHistory history() {
         return history;
     }
 

@@ -3,8 +3,8 @@ package io.tidemark.server.remoting;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.history.AsOf;
 import io.tidemark.history.ExportPart;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.HistorySample;
@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A history that returns the items it was given, and records the arguments of each read. */
-public final class ScriptedHistory implements History {
+public final class ScriptedHistory implements OffsetHistory {
 
     public static final long REVISION = 99;
     public static final long KNOWN_SINCE_MILLIS = 500;
 
-    public final List<HistoryEvent> events = new CopyOnWriteArrayList<>();
+    public final List<RecordedEvent> events = new CopyOnWriteArrayList<>();
     public final List<HistorySample> samples = new CopyOnWriteArrayList<>();
     public final List<KnownOffset> offsets = new CopyOnWriteArrayList<>();
 
@@ -31,7 +31,7 @@ public final class ScriptedHistory implements History {
     public volatile String next = "";
 
     @Override
-    public void events(HistoryRange range, String cursor, int max, ReadListener<HistoryPage<HistoryEvent>> listener) {
+    public void events(HistoryRange range, String cursor, int max, ReadListener<HistoryPage<RecordedEvent>> listener) {
         respond(listener, events, range, cursor, max);
     }
 
@@ -57,7 +57,7 @@ public final class ScriptedHistory implements History {
     }
 
     @Override
-    public void operation(long revision, String cursor, int max, ReadListener<HistoryPage<HistoryEvent>> listener) {
+    public void operation(long revision, String cursor, int max, ReadListener<HistoryPage<RecordedEvent>> listener) {
         respond(
                 listener,
                 events.stream().filter(event -> event.revision() == revision).toList(),

@@ -16,7 +16,7 @@ import io.tidemark.core.version.BuildVersion;
 import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.lag.MeteredGroups;
 import io.tidemark.server.settings.LimitSettings;
 import io.tidemark.server.settings.ListenSettings;
@@ -35,7 +35,7 @@ public final class ServedStore implements AutoCloseable {
     public static final String BROKER = "broker-a";
 
     public final FakeOffsetStore store = new FakeOffsetStore();
-    public final Lag lag = new Lag(store, new MeteredGroups(1_000, false));
+    public final NodeLag lag = new NodeLag(store, new MeteredGroups(1_000, false));
     public final RemotingListener listener;
 
     final Troubles troubles = new Troubles();

@@ -1,7 +1,7 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.table.Bookmark;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.OffsetEditor;
 import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.RowKey;
@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a {@link Bookmark} of the current positions.
+ * Creates a {@link StoredBookmark} of the current positions.
  *
  * @param group the group, or "" for all groups
  */
@@ -19,7 +19,7 @@ public record CreateBookmark(long timeMillis, String name, String group) impleme
     /** @throws IllegalArgumentException if a name is invalid */
     public CreateBookmark {
         Command.requireTime(timeMillis);
-        Bookmark.requireName(name);
+        StoredBookmark.requireName(name);
         if (!group.isEmpty()) {
             RowKey.requireGroup(group);
         }
@@ -45,15 +45,15 @@ public record CreateBookmark(long timeMillis, String name, String group) impleme
                     "bookmark '" + name
                             + "' already exists, nothing was changed; choose another name, or delete it first");
         }
-        List<Bookmark> bookmarks = table.bookmarks();
-        if (bookmarks.size() >= Bookmark.COUNT_MAX) {
-            return tooMany(Bookmark.COUNT_MAX + " bookmarks");
+        List<StoredBookmark> bookmarks = table.bookmarks();
+        if (bookmarks.size() >= StoredBookmark.COUNT_MAX) {
+            return tooMany(StoredBookmark.COUNT_MAX + " bookmarks");
         }
         long ofAllGroups = bookmarks.stream()
                 .filter(bookmark -> bookmark.group().isEmpty())
                 .count();
-        return group.isEmpty() && ofAllGroups >= Bookmark.OF_ALL_GROUPS_MAX
-                ? tooMany(Bookmark.OF_ALL_GROUPS_MAX + " bookmarks of all groups")
+        return group.isEmpty() && ofAllGroups >= StoredBookmark.OF_ALL_GROUPS_MAX
+                ? tooMany(StoredBookmark.OF_ALL_GROUPS_MAX + " bookmarks of all groups")
                 : null;
     }
 
@@ -90,7 +90,7 @@ public record CreateBookmark(long timeMillis, String name, String group) impleme
     }
 
     static CreateBookmark readBody(long timeMillis, EntryReader body) {
-        String name = body.readAscii("nameLength", 1, Bookmark.NAME_LENGTH_MAX);
+        String name = body.readAscii("nameLength", 1, StoredBookmark.NAME_LENGTH_MAX);
         String group = body.readAscii("groupLength", 0, RowKey.LENGTH_MAX);
         return new CreateBookmark(timeMillis, name, group);
     }

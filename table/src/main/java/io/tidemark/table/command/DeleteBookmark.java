@@ -1,14 +1,14 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.table.Bookmark;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.OffsetEditor;
 import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.RowKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes a {@link Bookmark}.
+ * Removes a {@link StoredBookmark}.
  *
  * @param group the bookmark's group, or "" for a bookmark of all groups. Permissions are checked for this group, so the
  *     command must not remove another group's bookmark that has taken the name since
@@ -18,7 +18,7 @@ public record DeleteBookmark(long timeMillis, String name, String group) impleme
     /** @throws IllegalArgumentException if a name is invalid */
     public DeleteBookmark {
         Command.requireTime(timeMillis);
-        Bookmark.requireName(name);
+        StoredBookmark.requireName(name);
         if (!group.isEmpty()) {
             RowKey.requireGroup(group);
         }
@@ -31,7 +31,7 @@ public record DeleteBookmark(long timeMillis, String name, String group) impleme
 
     @Override
     public @Nullable Rejection rejection(OffsetView table) {
-        Bookmark bookmark = table.bookmark(name);
+        StoredBookmark bookmark = table.bookmark(name);
         return bookmark != null && bookmark.group().equals(group)
                 ? null
                 : new Rejection(
@@ -63,7 +63,7 @@ public record DeleteBookmark(long timeMillis, String name, String group) impleme
     }
 
     static DeleteBookmark readBody(long timeMillis, EntryReader body) {
-        String name = body.readAscii("nameLength", 1, Bookmark.NAME_LENGTH_MAX);
+        String name = body.readAscii("nameLength", 1, StoredBookmark.NAME_LENGTH_MAX);
         String group = body.readAscii("groupLength", 0, RowKey.LENGTH_MAX);
         return new DeleteBookmark(timeMillis, name, group);
     }

@@ -1,7 +1,7 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.table.OffsetEditor;
 import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.RowKey;
@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param informational whether the note is only an event of the history, and leaves the claim unchanged
  */
-public record NoteBroker(String broker, Notice notice, boolean informational) implements BrokerCommand {
+public record NoteBroker(String broker, StoredNotice notice, boolean informational) implements BrokerCommand {
 
     public NoteBroker {
         RowKey.requireBroker(broker);
     }
 
     /** Creates a note that replaces the claim's notice. */
-    public NoteBroker(String broker, Notice notice) {
+    public NoteBroker(String broker, StoredNotice notice) {
         this(broker, notice, false);
     }
 
@@ -31,7 +31,7 @@ public record NoteBroker(String broker, Notice notice, boolean informational) im
 
     @Override
     public NoteBroker at(long otherMillis) {
-        return new NoteBroker(broker, new Notice(notice.kind(), notice.text(), otherMillis), informational);
+        return new NoteBroker(broker, new StoredNotice(notice.kind(), notice.text(), otherMillis), informational);
     }
 
     @Override
@@ -66,9 +66,9 @@ public record NoteBroker(String broker, Notice notice, boolean informational) im
 
     static NoteBroker readBody(long timeMillis, EntryReader body) {
         String broker = body.readBroker();
-        String kind = body.readAscii("kindLength", 1, Notice.KIND_LENGTH_MAX);
-        String text = body.readAscii("textLength", 1, Notice.TEXT_LENGTH_MAX);
+        String kind = body.readAscii("kindLength", 1, StoredNotice.KIND_LENGTH_MAX);
+        String text = body.readAscii("textLength", 1, StoredNotice.TEXT_LENGTH_MAX);
         boolean informational = body.readVarint("informational", 0, 1) == 1;
-        return new NoteBroker(broker, new Notice(kind, text, timeMillis), informational);
+        return new NoteBroker(broker, new StoredNotice(kind, text, timeMillis), informational);
     }
 }

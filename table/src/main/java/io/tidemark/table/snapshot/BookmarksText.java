@@ -1,6 +1,6 @@
 package io.tidemark.table.snapshot;
 
-import io.tidemark.table.Bookmark;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.RowKey;
@@ -23,12 +23,12 @@ final class BookmarksText {
 
     /** Writes the member, unless there are no bookmarks. */
     static void write(FrozenOffsets offsets, OffsetJsonWriter json, WrittenPositions written) throws IOException {
-        List<Bookmark> bookmarks = offsets.bookmarks();
+        List<StoredBookmark> bookmarks = offsets.bookmarks();
         if (bookmarks.isEmpty()) {
             return;
         }
         json.startTable("bookmarks");
-        for (Bookmark bookmark : bookmarks) {
+        for (StoredBookmark bookmark : bookmarks) {
             json.startLine(bookmark.name());
             json.member("group", bookmark.group());
             json.member("revision", bookmark.revision());
@@ -53,13 +53,13 @@ final class BookmarksText {
         json.startObject("tidemark.bookmarks");
         int count = 0;
         for (String name = json.nextMember(); name != null; name = json.nextMember()) {
-            if (++count > Bookmark.COUNT_MAX) {
-                throw json.rejected("tidemark.bookmarks has more than " + Bookmark.COUNT_MAX + " bookmarks");
+            if (++count > StoredBookmark.COUNT_MAX) {
+                throw json.rejected("tidemark.bookmarks has more than " + StoredBookmark.COUNT_MAX + " bookmarks");
             }
             json.startObject("a bookmark");
             OrderedMembers members = new OrderedMembers(json, "the bookmark", name);
             try {
-                Bookmark bookmark = new Bookmark(
+                StoredBookmark bookmark = new StoredBookmark(
                         name,
                         members.text("group"),
                         members.number("revision"),

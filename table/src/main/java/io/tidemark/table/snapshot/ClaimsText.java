@@ -3,7 +3,7 @@ package io.tidemark.table.snapshot;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
 import io.tidemark.table.FrozenClaim;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
@@ -61,7 +61,7 @@ final class ClaimsText {
             if (!claim.lineage().isEmpty()) {
                 json.member("lineage", claim.lineage());
             }
-            Notice notice = claim.notice();
+            StoredNotice notice = claim.notice();
             if (notice != null) {
                 json.member("noticeKind", notice.kind());
                 json.member("notice", notice.text());
@@ -134,8 +134,8 @@ final class ClaimsText {
         long overflow = members.number("overflow");
         String lineage = members.has("lineage") ? Claim.requireLineage(members.text("lineage")) : "";
         Claim.requireAtLeast("token", token, lineage.isEmpty() ? 1 : 0);
-        Notice notice = members.has("noticeKind")
-                ? new Notice(members.text("noticeKind"), members.text("notice"), members.number("noticeTime"))
+        StoredNotice notice = members.has("noticeKind")
+                ? new StoredNotice(members.text("noticeKind"), members.text("notice"), members.number("noticeTime"))
                 : null;
         boolean observing = members.has("observing");
         if (observing && members.number("observing") != 1) {

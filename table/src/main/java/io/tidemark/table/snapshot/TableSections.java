@@ -42,8 +42,8 @@ final class TableSections {
             byBroker.computeIfAbsent(RowKey.broker(rows.key(r)), broker -> IntStream.builder())
                     .add(r);
             OffsetRow offsets = rows.row(r);
-            if (HeldPositions.isAnyOf(offsets)) {
-                held.add(new KeyedRow(rows.key(r), HeldPositions.of(offsets)));
+            if (HeldRowView.isAnyOf(offsets)) {
+                held.add(new KeyedRow(rows.key(r), HeldRowView.of(offsets)));
             }
         }
     }

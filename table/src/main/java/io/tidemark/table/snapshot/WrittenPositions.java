@@ -1,6 +1,6 @@
 package io.tidemark.table.snapshot;
 
-import io.tidemark.table.Bookmark;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.FrozenClaim;
 import io.tidemark.table.GroupClaim;
 import io.tidemark.table.OffsetRow;
@@ -25,7 +25,7 @@ final class WrittenPositions {
         hash += claim.computeHash();
     }
 
-    void add(Bookmark bookmark, WrittenPositions rows) {
+    void add(StoredBookmark bookmark, WrittenPositions rows) {
         hash += TableHash.bookmarkHash(bookmark, rows.hash);
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.table.Author;
-import io.tidemark.table.Bookmark;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.table.OffsetView;
 import io.tidemark.table.RowSelection;
@@ -37,7 +37,7 @@ class BookmarksTest {
         long revision = store.apply(new Authored(author, new CreateBookmark(8_000, "b", "g")));
 
         assertThat(store.table.read(OffsetView::bookmarks))
-                .containsExactly(new Bookmark("b", "g", revision, 9_000, "ops", "release", 2));
+                .containsExactly(new StoredBookmark("b", "g", revision, 9_000, "ops", "release", 2));
     }
 
     @Test
@@ -87,12 +87,12 @@ class BookmarksTest {
 
     @Test
     void theNumberOfBookmarksIsBounded() {
-        for (int i = 0; i < Bookmark.OF_ALL_GROUPS_MAX; i++) {
+        for (int i = 0; i < StoredBookmark.OF_ALL_GROUPS_MAX; i++) {
             store.apply(new CreateBookmark(0, "all" + i, ""));
         }
         assertThat(store.reject(new CreateBookmark(0, "b", ""), Rejection.Kind.NO_SPACE))
                 .contains("10 bookmarks of all groups", "tidemark bookmarks delete");
-        for (int i = Bookmark.OF_ALL_GROUPS_MAX; i < Bookmark.COUNT_MAX; i++) {
+        for (int i = StoredBookmark.OF_ALL_GROUPS_MAX; i < StoredBookmark.COUNT_MAX; i++) {
             store.apply(new CreateBookmark(0, "one" + i, "g"));
         }
         assertThat(store.reject(new CreateBookmark(0, "b", "g"), Rejection.Kind.NO_SPACE))

@@ -8,7 +8,7 @@ import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.table.Claimant;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,7 +68,7 @@ class BrokerCodecTest {
                 new WriteBrokerOffsets(0, new BrokerWrite(1, 2, 3, 4, 5, 6, ROWS), previous).at(TIME),
                 "15",
                 "01 02 03 04 01 05 06 00 00" + ROWS_HEX + " 0162 01 01 03754067 00 01 01 09");
-        NoteBroker note = new NoteBroker("b", new Notice("a-z", "x y", TIME));
+        NoteBroker note = new NoteBroker("b", new StoredNotice("a-z", "x y", TIME));
         assertEncodedAs(note, "14", "0162 03612d7a 03782079 00");
         assertEncodedAs(new NoteBroker("b", note.notice(), true).at(TIME), "14", "0162 03612d7a 03782079 01");
         assertEncodedAs(

@@ -4,7 +4,7 @@ import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.core.offset.PositionKey;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +24,7 @@ final class ClaimModel {
     private @Nullable Claimant claimant;
     private Claim.Progress progress = Claim.Progress.NONE;
     private String lineage = "";
-    private @Nullable Notice notice;
+    private @Nullable StoredNotice notice;
     private boolean observing;
     private long activeMillis;
     long token;
@@ -57,7 +57,7 @@ final class ClaimModel {
         return true;
     }
 
-    void note(Notice latest) {
+    void note(StoredNotice latest) {
         if (claimant != null) {
             notice = latest;
         }

@@ -9,7 +9,7 @@ import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
@@ -123,7 +123,7 @@ class ClaimModelTest {
                 apply(new CloneGroup(index, selection, destination));
             }
             case 9 -> {
-                Notice notice = new Notice(random.nextBoolean() ? "failed" : "other-log", "\"a\\ " + offset, index);
+                StoredNotice notice = new StoredNotice(random.nextBoolean() ? "failed" : "other-log", "\"a\\ " + offset, index);
                 boolean informational = random.nextBoolean();
                 if (!informational) {
                     model.note(notice);

@@ -2,7 +2,7 @@ package io.tidemark.table.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.Bookmark;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.ChangeObserver;
@@ -143,7 +143,7 @@ class ReportedChangesModelTest {
         assertThat(times).isEqualTo(moved);
 
         Map<String, Map<PositionKey, Long>> stored = new HashMap<>();
-        for (Bookmark bookmark : frozen.bookmarks()) {
+        for (StoredBookmark bookmark : frozen.bookmarks()) {
             Map<PositionKey, Long> positions = new HashMap<>();
             frozen.forEachBookmarkedRow(bookmark.name(), (row, offsets) -> collect(row, offsets, positions));
             assertThat(bookmark.positions()).isEqualTo(positions.size());
@@ -196,7 +196,7 @@ class ReportedChangesModelTest {
 
     private String bookmarkedGroup(String name) {
         return table.read(view ->
-                Optional.ofNullable(view.bookmark(name)).map(Bookmark::group).orElse(""));
+                Optional.ofNullable(view.bookmark(name)).map(StoredBookmark::group).orElse(""));
     }
 
     private static CommitOffsets commit(SplittableRandom random) {

@@ -6,7 +6,7 @@ import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.table.FrozenClaim;
 import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -117,8 +117,8 @@ final class Tables {
             }
         });
         table.apply(12, 5, time, editor -> {
-            editor.putNotice("broker-b", new Notice("other-log", "the store is \"empty\"; mount it", time - 1));
-            editor.putNotice("broker-c", new Notice("failed", "see broker.log", time));
+            editor.putNotice("broker-b", new StoredNotice("other-log", "the store is \"empty\"; mount it", time - 1));
+            editor.putNotice("broker-c", new StoredNotice("failed", "see broker.log", time));
             editor.put("TopicTest@CG_order@broker-b", 1, 8);
         });
         return table;

@@ -7,7 +7,7 @@ import io.tidemark.broker.host.remoting.StockProcessor;
 import io.tidemark.broker.replica.Gap;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.Forecast;
-import io.tidemark.broker.wire.Uncovered;
+import io.tidemark.broker.wire.UncoveredKind;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
@@ -132,7 +132,7 @@ public final class DledgerQueues {
     public Forecast amend(Forecast forecast) {
         log.recordCheck(!areDamaged() && check.topicsWithReusedOffsets().isEmpty());
         if (!areDamaged()) {
-            Uncovered reuse = Gap.REUSED_OFFSETS.found();
+            UncoveredKind reuse = Gap.REUSED_OFFSETS.found();
             return check.hasJustDroppedRetry()
                     ? forecast.unprotected(reuse.kind, reuse.description, reuse.remedy)
                     : forecast;
@@ -147,7 +147,7 @@ public final class DledgerQueues {
                         + " recheckReputOffsetFromCq=true. Read docs/operating/dledger.md first.");
     }
 
-    public void addGaps(List<Uncovered> found) {
+    public void addGaps(List<UncoveredKind> found) {
         if (log.usesRocksDb) {
             found.add(Gap.ROCKSDB_QUEUES.found());
         }

@@ -3,7 +3,7 @@ package io.tidemark.broker.host.remoting;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
-import io.tidemark.broker.survivor.Connection;
+import io.tidemark.broker.survivor.ClientConnection;
 import io.tidemark.broker.sync.port.Client;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -12,8 +12,8 @@ import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link Connection} of one of the broker's channels. Thread-safe. */
-public final class ChannelConnection extends Connection implements Client.Link {
+/** The {@link ClientConnection} of one of the broker's channels. Thread-safe. */
+public final class ChannelConnection extends ClientConnection implements Client.Link {
     private static final AttributeKey<ChannelConnection> KEY = AttributeKey.valueOf("tidemark.connection");
 
     private final BrokerController controller;

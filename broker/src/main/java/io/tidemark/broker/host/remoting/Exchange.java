@@ -2,7 +2,7 @@ package io.tidemark.broker.host.remoting;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.tidemark.broker.survivor.Position;
+import io.tidemark.broker.survivor.GroupQueue;
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.PluginLog;
@@ -179,12 +179,12 @@ public final class Exchange {
     }
 
     /** Returns the position that the request names, or null. Leaves out light message queues, of which a broker can have millions. */
-    public @Nullable Position position() {
+    public @Nullable GroupQueue position() {
         String topic = field("topic");
         String group = field("consumerGroup");
         long queueId = number("queueId");
         return topic.isEmpty() || topic.startsWith("%LMQ%") || group.isEmpty() || queueId < 0
                 ? null
-                : new Position(topic, group, (int) queueId);
+                : new GroupQueue(topic, group, (int) queueId);
     }
 }

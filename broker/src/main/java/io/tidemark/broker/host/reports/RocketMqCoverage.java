@@ -7,14 +7,14 @@ import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.Exchange;
 import io.tidemark.broker.lag.Subscriber;
 import io.tidemark.broker.replica.CommitPace;
-import io.tidemark.broker.replica.Coverage;
+import io.tidemark.broker.replica.UncoveredFinder;
 import io.tidemark.broker.replica.Gap;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Forecast;
-import io.tidemark.broker.wire.Uncovered;
+import io.tidemark.broker.wire.UncoveredKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -31,7 +31,7 @@ import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link Gap gaps} of a running broker in its settings, its tables and its consumers' heartbeats. */
-public final class RocketMqCoverage implements Coverage {
+public final class RocketMqCoverage implements UncoveredFinder {
     private static final String LIGHT_PREFIX = "%LMQ%";
 
     /** A broker can have millions of light message queues. */
@@ -88,8 +88,8 @@ public final class RocketMqCoverage implements Coverage {
     }
 
     @Override
-    public List<Uncovered> uncovered(boolean servesConsumers) {
-        List<Uncovered> found = new ArrayList<>();
+    public List<UncoveredKind> uncovered(boolean servesConsumers) {
+        List<UncoveredKind> found = new ArrayList<>();
         if (!settings.warnings().isEmpty()) {
             found.add(Gap.MISSPELT_SETTING.found(String.join(" ", settings.warnings())));
         }
@@ -154,7 +154,7 @@ public final class RocketMqCoverage implements Coverage {
                 "fileReservedTime=" + store.getFileReservedTime());
     }
 
-    private void addLateCommits(List<Uncovered> found) {
+    private void addLateCommits(List<UncoveredKind> found) {
         Map<String, Set<String>> topics = groups(Subscriber.Style.PULL);
         Map<String, Set<String>> rows = topics.isEmpty()
                 ? Collections.emptyMap()
@@ -191,7 +191,7 @@ public final class RocketMqCoverage implements Coverage {
         return log.hasTopic(topic) ? log.queueEnd(topic, queueId) : 0;
     }
 
-    private void addBroadcasting(List<Uncovered> found) {
+    private void addBroadcasting(List<UncoveredKind> found) {
         Map<String, Set<String>> topics = groups(Subscriber.Style.BROADCASTING);
         // A consumer that is assigned its queues has no subscriptions.
         topics.values().removeIf(its -> !its.isEmpty() && !hasAny(its));
@@ -200,7 +200,7 @@ public final class RocketMqCoverage implements Coverage {
         }
     }
 
-    private void addLightQueues(List<Uncovered> found) {
+    private void addLightQueues(List<UncoveredKind> found) {
         if (!Symbol.LIGHT_QUEUES.isTrue(controller.getMessageStoreConfig())) {
             return;
         }

@@ -10,7 +10,7 @@ import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.Sender;
-import io.tidemark.broker.sync.table.CommitListener;
+import io.tidemark.broker.sync.table.DurabilityListener;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.WaitingCommit;
@@ -36,7 +36,7 @@ final class CommitHook implements Exchange.Handler {
     private final AdminHooks admin;
 
     /** The response to one commit that has passed the stock processor. */
-    private static final class Reply implements CommitListener {
+    private static final class Reply implements DurabilityListener {
         private final Exchange exchange;
 
         /** Set before the commit is reported. */

@@ -9,7 +9,7 @@ import io.tidemark.broker.host.resets.RocketMqConsumers;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.survivor.Correction;
 import io.tidemark.broker.survivor.LookUps;
-import io.tidemark.broker.survivor.Position;
+import io.tidemark.broker.survivor.GroupQueue;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.Sender;
@@ -66,7 +66,7 @@ public final class PullHook {
         long flags = exchange.number("sysFlag");
         long commit = (flags & FLAG_COMMIT) == 0 ? -1 : exchange.number("commitOffset");
         boolean isTracked = lag.needsPull(offset, commit);
-        Position position = isSeen || isTracked || consumers.pulls.needsRequests ? exchange.position() : null;
+        GroupQueue position = isSeen || isTracked || consumers.pulls.needsRequests ? exchange.position() : null;
         // A lite topic has a queue of its own.
         if (position == null
                 || offset < 0
@@ -112,7 +112,7 @@ public final class PullHook {
         return response;
     }
 
-    private Sender classify(Exchange exchange, Position position, long offset, long flags) {
+    private Sender classify(Exchange exchange, GroupQueue position, long offset, long flags) {
         Client client = consumers.client(exchange, position.group);
         if ((flags & FLAG_LITE_PULL) != 0) {
             LookUps lookUps = ((ChannelConnection) client.link).lookUps;

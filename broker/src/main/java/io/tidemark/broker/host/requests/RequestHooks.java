@@ -9,7 +9,7 @@ import io.tidemark.broker.host.reports.Heartbeats;
 import io.tidemark.broker.host.resets.RocketMqConsumers;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.survivor.LookUps;
-import io.tidemark.broker.sync.OffsetQuery;
+import io.tidemark.broker.sync.PendingQuery;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.Client;
@@ -111,7 +111,7 @@ public final class RequestHooks {
         if (survivors != null) {
             survivors.queried(exchange);
         }
-        OffsetQuery query = replicator.events().query(row, exchange.queueId());
+        PendingQuery query = replicator.events().query(row, exchange.queueId());
         Exchange.Handler serve = same -> {
             Long offset = query.offset();
             resets.query(sender, row, exchange.queueId(), offset);

@@ -5,7 +5,7 @@ import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.replication.HaReplication;
 import io.tidemark.broker.lag.Queues;
 import io.tidemark.broker.survivor.HostBroker;
-import io.tidemark.broker.survivor.Position;
+import io.tidemark.broker.survivor.GroupQueue;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.broker.BrokerController;
@@ -74,22 +74,22 @@ public final class RocketMqSurvivorHost implements HostBroker {
         return log.isDispatched(logPosition);
     }
 
-    long queueStart(Position position) {
+    long queueStart(GroupQueue position) {
         return log.start(position.topic, position.queueId);
     }
 
     @Override
-    public long queueEnd(Position position) {
+    public long queueEnd(GroupQueue position) {
         return exists(position) ? log.queueEnd(position.topic, position.queueId) : 0;
     }
 
     @Override
-    public long storeMillis(Position position, long offset) {
+    public long storeMillis(GroupQueue position, long offset) {
         return queues.storeMillis(position.topic, position.queueId, offset);
     }
 
     @Override
-    public long clamp(Position position, long offset, long logPosition) {
+    public long clamp(GroupQueue position, long offset, long logPosition) {
         // Before 4.9.4, the broker sends this consumer to the queue's start. Any later offset could skip more.
         if (!exists(position) || log.restartsQueue(position.topic, position.queueId, offset)) {
             return offset;
@@ -98,7 +98,7 @@ public final class RocketMqSurvivorHost implements HostBroker {
     }
 
     /** The store would create any queue that it is asked about. */
-    private boolean exists(Position position) {
+    private boolean exists(GroupQueue position) {
         return position.queueId >= 0 && position.queueId < queues.readable(position.topic);
     }
 
@@ -132,7 +132,7 @@ public final class RocketMqSurvivorHost implements HostBroker {
     }
 
     @Override
-    public boolean hasOffset(Position position) {
+    public boolean hasOffset(GroupQueue position) {
         return controller.getConsumerOffsetManager().queryOffset(position.group, position.topic, position.queueId) >= 0;
     }
 
@@ -144,7 +144,7 @@ public final class RocketMqSurvivorHost implements HostBroker {
     }
 
     @Override
-    public boolean isLocked(Position position) {
+    public boolean isLocked(GroupQueue position) {
         return queues.lockHolder(position.topic, position.group, position.queueId) != null;
     }
 }

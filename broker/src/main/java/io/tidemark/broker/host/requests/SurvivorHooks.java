@@ -2,10 +2,10 @@ package io.tidemark.broker.host.requests;
 
 import io.tidemark.broker.host.remoting.ChannelConnection;
 import io.tidemark.broker.host.remoting.Exchange;
-import io.tidemark.broker.survivor.Connection;
+import io.tidemark.broker.survivor.ClientConnection;
 import io.tidemark.broker.survivor.Correction;
 import io.tidemark.broker.survivor.LookUps;
-import io.tidemark.broker.survivor.Position;
+import io.tidemark.broker.survivor.GroupQueue;
 import io.tidemark.broker.survivor.Pull;
 import io.tidemark.broker.survivor.SavedMessages;
 import io.tidemark.broker.survivor.Survivors;
@@ -55,7 +55,7 @@ public final class SurvivorHooks {
     /** Reports the reset of some of a row's queues. */
     public void reset(String row, Map<Integer, Long> offsets) {
         offsets.keySet()
-                .forEach(queueId -> survivors.reset(new Position(RowNames.topic(row), RowNames.group(row), queueId)));
+                .forEach(queueId -> survivors.reset(new GroupQueue(RowNames.topic(row), RowNames.group(row), queueId)));
     }
 
     /** Whether the broker is master, and would leave no survivor to its next start. */
@@ -69,7 +69,7 @@ public final class SurvivorHooks {
 
     /** Corrects a pull's commit, and returns null if the pull may then be served. */
     @Nullable
-    Correction correct(Exchange exchange, Sender sender, Position position, long offset, long flags) {
+    Correction correct(Exchange exchange, Sender sender, GroupQueue position, long offset, long flags) {
         long commit =
                 (flags & PullHook.FLAG_COMMIT) == 0 ? Pull.NO_COMMIT : Math.max(0, exchange.number("commitOffset"));
         Correction correction =
@@ -85,7 +85,7 @@ public final class SurvivorHooks {
 
     @SuppressWarnings("FutureReturnValueIgnored") // respond logs its own errors
     @Nullable
-    RemotingCommand redirect(Exchange exchange, Position position, Correction correction) {
+    RemotingCommand redirect(Exchange exchange, GroupQueue position, Correction correction) {
         if (correction.commit != Pull.NO_COMMIT) {
             offsets.commit(RowNames.of(position.topic, position.group), position.queueId, correction.commit);
         }
@@ -110,7 +110,7 @@ public final class SurvivorHooks {
     }
 
     void queried(Exchange exchange) {
-        Position position = isIdle() ? null : exchange.position();
+        GroupQueue position = isIdle() ? null : exchange.position();
         if (position != null) {
             survivors.queried(connection(exchange), position);
         }
@@ -118,7 +118,7 @@ public final class SurvivorHooks {
 
     /** Lowers a survivor's commit in the request. */
     void correctCommit(Exchange exchange, Sender sender) {
-        Position position = isIdle() ? null : exchange.position();
+        GroupQueue position = isIdle() ? null : exchange.position();
         long offset = exchange.number("commitOffset");
         if (position != null && offset >= 0) {
             long stored = survivors.commit(connection(exchange), position, offset, sender.isOutsider());
@@ -129,11 +129,11 @@ public final class SurvivorHooks {
     }
 
     /** Returns where to report a connection's look-ups. */
-    LookUps lookUps(Connection connection) {
+    LookUps lookUps(ClientConnection connection) {
         return survivors.lookUps(connection);
     }
 
-    private Connection connection(Exchange exchange) {
+    private ClientConnection connection(Exchange exchange) {
         return ChannelConnection.of(controller, exchange.connection.channel());
     }
 }

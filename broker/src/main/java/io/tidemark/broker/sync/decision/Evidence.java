@@ -14,7 +14,7 @@ import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.table.RowNames;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -70,7 +70,7 @@ public final class Evidence {
     public final Lineage lineage;
 
     public final TableState own;
-    public final Claim claim;
+    public final MasterClaim claim;
 
     /** The facts of a row whose stamp differs from Tidemark's. */
     public final Facts facts;
@@ -94,7 +94,7 @@ public final class Evidence {
     public Evidence(
             Broker broker,
             StoreRecord store,
-            Claim claim,
+            MasterClaim claim,
             TableState own,
             boolean merged,
             long logEnd,

@@ -4,7 +4,7 @@ import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.table.TableCopy;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One state of Tidemark's offsets that a broker has read without the claim. Not thread-safe. */
 public final class StoredState {
-    public final Claim claim;
+    public final MasterClaim claim;
     public final Lineage lineage;
 
     /** A revision that the state includes. */
@@ -27,11 +27,11 @@ public final class StoredState {
         Decision decide(String row, int queueId, Facts facts);
     }
 
-    public StoredState(Claim claim, long revision, Map<String, Row> rows) {
+    public StoredState(MasterClaim claim, long revision, Map<String, Row> rows) {
         this(claim, Lineage.parse(claim.lineage), revision, rows);
     }
 
-    private StoredState(Claim claim, Lineage lineage, long revision, Map<String, Row> rows) {
+    private StoredState(MasterClaim claim, Lineage lineage, long revision, Map<String, Row> rows) {
         this.claim = claim;
         this.lineage = lineage;
         this.revision = revision;
@@ -46,9 +46,9 @@ public final class StoredState {
      * Lists the rows between two reads of the claim, whose later checkpoint covers them. Returns null if a reset or another master came
      * in between.
      */
-    public static @Nullable StoredState read(Tidemark tidemark, Claim before) throws IOException {
+    public static @Nullable StoredState read(Tidemark tidemark, MasterClaim before) throws IOException {
         Map<String, Row> rows = StoredOffsets.list(tidemark);
-        Claim after = tidemark.describeClaim();
+        MasterClaim after = tidemark.describeClaim();
         Lineage first = Lineage.parse(before.lineage);
         Lineage last = Lineage.parse(after.lineage);
         boolean onlyProgress = before.token == after.token

@@ -1,7 +1,7 @@
 package io.tidemark.broker.sync.journal;
 
 import io.tidemark.broker.sync.decision.StoredState;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -71,7 +71,7 @@ final class JournalCodec {
 
     private static StoredState readBody(DataInputStream in) throws IOException {
         long revision = in.readLong();
-        Claim claim = readClaim(in);
+        MasterClaim claim = readClaim(in);
         Map<String, Row> rows = new HashMap<>();
         for (int count = readCount(in, 1); count > 0; count--) {
             Row row = readRow(in);
@@ -80,7 +80,7 @@ final class JournalCodec {
         return new StoredState(claim, revision, rows);
     }
 
-    private static void writeClaim(DataOutputStream out, Claim claim) throws IOException {
+    private static void writeClaim(DataOutputStream out, MasterClaim claim) throws IOException {
         out.writeLong(claim.token);
         out.writeLong(claim.epoch);
         out.writeLong(claim.session);
@@ -95,8 +95,8 @@ final class JournalCodec {
         out.writeUTF(claim.lineage);
     }
 
-    private static Claim readClaim(DataInputStream in) throws IOException {
-        return new Claim(
+    private static MasterClaim readClaim(DataInputStream in) throws IOException {
+        return new MasterClaim(
                 in.readLong(),
                 in.readLong(),
                 in.readLong(),

@@ -6,7 +6,7 @@ import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.sync.term.Inbox;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Row;
 import java.io.IOException;
@@ -31,7 +31,7 @@ final class AdminWrites {
     /** The claim's sequence number when it was last read. */
     private long storedSequence;
 
-    AdminWrites(Inbox inbox, PluginLog logger, TableCopy copy, Claim claim) {
+    AdminWrites(Inbox inbox, PluginLog logger, TableCopy copy, MasterClaim claim) {
         this.inbox = inbox;
         this.logger = logger;
         this.copy = copy;
@@ -39,7 +39,7 @@ final class AdminWrites {
         this.storedSequence = claim.sequence;
     }
 
-    void reconnected(Claim claim) {
+    void reconnected(MasterClaim claim) {
         storedSequence = claim.sequence;
     }
 

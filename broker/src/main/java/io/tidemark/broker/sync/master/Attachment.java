@@ -15,7 +15,7 @@ import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Inbox;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.ServedOffsets;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
@@ -202,7 +202,7 @@ final class Attachment {
         @Override
         public long step() throws IOException {
             Set<String> deletedTopics = new HashSet<>(inbox.deletedTopics);
-            Claim before = tidemark.describeClaim();
+            MasterClaim before = tidemark.describeClaim();
             Evidence evidence = store.evidence(before, origin.state, origin.logEnd);
             if (evidence.isOfOtherCluster() && !claimant.holds(before)) {
                 reportClash("cluster=" + store.broker.cluster() + " otherAddress=" + before.owner + " otherCluster="
@@ -211,7 +211,7 @@ final class Attachment {
             }
             if (before.token == 0 && tidemark.list("").rows.isEmpty()) {
                 preloader.foundNothing();
-            } else if (before.equals(Claim.NONE) && evidence.facts.has(Fact.OBSERVER)) {
+            } else if (before.equals(MasterClaim.NONE) && evidence.facts.has(Fact.OBSERVER)) {
                 context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + store.broker.address());
                 return stayOut(
                         "Tidemark has imported positions of this broker; switch it to the full mode, or remove them with: tidemark brokers forget NAME --delete-positions");
@@ -219,7 +219,7 @@ final class Attachment {
             if (!claimant.holds(before)) {
                 takeover.saw(before);
             }
-            Claim claim = claimant.claim(tidemark, before);
+            MasterClaim claim = claimant.claim(tidemark, before);
             if (!claimant.holds(claim)) {
                 return awaitClaim(claim, evidence);
             }
@@ -227,7 +227,7 @@ final class Attachment {
             StoredOffsets stored = new StoredOffsets(
                     tidemark, claim, claim.mark == 0 && !origin.isRetry ? 0 : origin.state.appliedRevision);
             boolean isOwn = claim.lineage.isEmpty() && claim.token == status.token;
-            Claim known = isOwn ? claim.with(origin.sentLineage, claim.logPosition) : claim;
+            MasterClaim known = isOwn ? claim.with(origin.sentLineage, claim.logPosition) : claim;
             try {
                 attach(stored, store.evidence(known, origin.state, origin.logEnd, stored.rows.values()));
             } catch (RuntimeException | Error e) {
@@ -242,7 +242,7 @@ final class Attachment {
             return 0;
         }
 
-        private long awaitClaim(Claim claim, Evidence evidence) throws IOException {
+        private long awaitClaim(MasterClaim claim, Evidence evidence) throws IOException {
             boolean isLoading = status.state == Status.State.LOADING;
             boolean isSilent = claimant.seemsSilent(claim);
             if (isLoading && isSilent) {
@@ -264,7 +264,7 @@ final class Attachment {
             return stayOut(cause);
         }
 
-        private String whyFenced(Claim claim) {
+        private String whyFenced(MasterClaim claim) {
             String holder = claim.owner.equals(store.broker.address())
                     ? "an earlier or second process at this broker's address"
                     : claim.owner;
@@ -287,7 +287,7 @@ final class Attachment {
         }
 
         private void attach(StoredOffsets stored, Evidence evidence) {
-            Claim claim = stored.claim;
+            MasterClaim claim = stored.claim;
             delays.take(evidence);
             boolean timedOut = environment.nanos() - startedNanos - status.watchNanos >= context.attachTimeoutNanos;
             if (timedOut) {
@@ -428,7 +428,7 @@ final class Attachment {
         @Override
         public long step() throws IOException {
             Set<String> deletedTopics = new HashSet<>(inbox.deletedTopics);
-            Claim claim = tidemark.describeClaim();
+            MasterClaim claim = tidemark.describeClaim();
             if (!claimant.holds(claim) || !publisher.isCurrent(claim)) {
                 // A higher token is a later master's. A lower one is from a backup.
                 detach(claim.token > status.token ? Stored.LATER : Stored.UNKNOWN);
@@ -449,7 +449,7 @@ final class Attachment {
         private final Environment.Watch watch;
 
         /** Is read again with each mark while it has no lineage, because nodes of 0.8.0 below format level 5 drop that in silence. */
-        private Claim described = publisher.claim;
+        private MasterClaim described = publisher.claim;
 
         Publishing(Publisher publisher) {
             super(publisher);

@@ -3,7 +3,7 @@ package io.tidemark.broker.sync.master;
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.term.OwnStore;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +53,7 @@ final class ClaimAcquirer {
     private @Nullable Long contestedNanos;
 
     /** The other holder's claim as first seen in its present state, and when that was. */
-    private @Nullable Claim watched;
+    private @Nullable MasterClaim watched;
 
     private long watchedNanos;
     /** Whether the other holder has kept writing, so that the claim is not this broker's to take. */
@@ -67,15 +67,15 @@ final class ClaimAcquirer {
         this.environment = environment;
         this.role = role;
         this.session = 1 + (environment.random() >>> 2);
-        this.sessionWithEpoch = Claim.sessionWithEpoch(role.epoch, session);
+        this.sessionWithEpoch = MasterClaim.sessionWithEpoch(role.epoch, session);
     }
 
-    boolean holds(Claim claim) {
+    boolean holds(MasterClaim claim) {
         return claim.session == session || claim.session == sessionWithEpoch;
     }
 
     /** Whether another holder has missed a heartbeat, or RocketMQ has given up on it. */
-    boolean seemsSilent(Claim claim) {
+    boolean seemsSilent(MasterClaim claim) {
         return claim.masterEpoch() >= role.epoch && (role.isActing() || claim.idleMillis >= Publisher.HEARTBEAT_MILLIS);
     }
 
@@ -85,8 +85,8 @@ final class ClaimAcquirer {
     }
 
     /** Takes the claim if that is allowed, and returns the claim as it is afterwards. */
-    Claim claim(Tidemark tidemark, Claim current) throws IOException {
-        Claim claim = current;
+    MasterClaim claim(Tidemark tidemark, MasterClaim current) throws IOException {
+        MasterClaim claim = current;
         if (!holds(claim) && mayTake(claim, tidemark.clusterId().equals(clusterId))) {
             // The nodes never let a claim's epoch fall.
             tidemark.claim(
@@ -104,7 +104,7 @@ final class ClaimAcquirer {
         return claim;
     }
 
-    private boolean mayTake(Claim claim, boolean sameCluster) {
+    private boolean mayTake(MasterClaim claim, boolean sameCluster) {
         long epoch = claim.masterEpoch();
         if (claim.token == 0 || epoch < role.epoch) {
             return true;
@@ -136,12 +136,12 @@ final class ClaimAcquirer {
         return watchSilence(claim) >= WATCHED_NANOS && isDead(claim) && !(isFixed && hasRival);
     }
 
-    private static boolean isDead(Claim claim) {
+    private static boolean isDead(MasterClaim claim) {
         return claim.idleMillis >= DEAD_MILLIS;
     }
 
     /** Returns for how many nanoseconds this claimant has seen the claim unchanged. */
-    private long watchSilence(Claim claim) {
+    private long watchSilence(MasterClaim claim) {
         long now = environment.nanos();
         if (contestedNanos == null) {
             contestedNanos = now;

@@ -8,7 +8,7 @@ import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.term.OwnStore;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -55,7 +55,7 @@ final class LineageWriter {
     private long writtenDeletion;
 
     /** @param ancestors the versions that the branch descends from, newest first */
-    LineageWriter(OwnStore store, Claim claim, Evidence evidence, long branch, List<Version> ancestors) {
+    LineageWriter(OwnStore store, MasterClaim claim, Evidence evidence, long branch, List<Version> ancestors) {
         this.store = store;
         this.cluster = Lineage.clusterName(store.broker.cluster());
         this.branch = branch;

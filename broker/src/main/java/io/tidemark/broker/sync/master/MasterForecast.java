@@ -9,7 +9,7 @@ import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.sync.term.OwnStore;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ final class MasterForecast {
 
     private volatile @Nullable Saved saved;
     /** The claim with the lineage of this master's last write. */
-    private volatile @Nullable Claim published;
+    private volatile @Nullable MasterClaim published;
 
     private static final class Saved {
         final TableState state;
@@ -49,12 +49,12 @@ final class MasterForecast {
     }
 
     /** @param claim null from a merge until its first write */
-    void published(@Nullable Claim claim) {
+    void published(@Nullable MasterClaim claim) {
         published = claim;
     }
 
     void rehearse(Rehearsal rehearsal) {
-        Claim claim = published;
+        MasterClaim claim = published;
         Saved file = saved;
         Long writtenNanos = status.writtenNanos;
         if (status.state == Status.State.DETACHED) {
@@ -70,7 +70,7 @@ final class MasterForecast {
         }
     }
 
-    private void compare(Rehearsal rehearsal, Claim claim, Saved file) {
+    private void compare(Rehearsal rehearsal, MasterClaim claim, Saved file) {
         Evidence evidence = store.evidence(claim, file.state, store.log.end());
         if (file.table == null) {
             rehearsal.judge(evidence);

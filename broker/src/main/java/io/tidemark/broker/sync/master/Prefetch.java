@@ -3,7 +3,7 @@ package io.tidemark.broker.sync.master;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Standby;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ public final class Prefetch {
     /** Returns a standby with the offsets that a silent master at another address has left, if the log proves them, or null. */
     public static @Nullable Standby read(Context context) {
         try (Tidemark tidemark = context.connect()) {
-            Claim claim = tidemark.describeClaim();
+            MasterClaim claim = tidemark.describeClaim();
             boolean isOrphaned = claim.idleMillis >= ClaimAcquirer.DEAD_MILLIS
                     && !claim.owner.equals(context.store.broker.address());
             StoredState state = isOrphaned && context.control.changesOffsets && claim.masterEpoch() == 0

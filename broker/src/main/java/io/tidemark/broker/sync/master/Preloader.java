@@ -9,7 +9,7 @@ import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.ServedOffsets;
 import io.tidemark.broker.sync.term.Standby;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ final class Preloader {
     private boolean late;
 
     /** The claim of the state that the table has taken. */
-    private volatile @Nullable Claim taken;
+    private volatile @Nullable MasterClaim taken;
 
     Preloader(
             OwnStore store,
@@ -109,8 +109,8 @@ final class Preloader {
         if (complete || !mayTake(evidence)) {
             return;
         }
-        Claim claim = evidence.claim;
-        Claim last = taken;
+        MasterClaim claim = evidence.claim;
+        MasterClaim last = taken;
         if (last != null
                 && last.token == claim.token
                 && last.sequence == claim.sequence

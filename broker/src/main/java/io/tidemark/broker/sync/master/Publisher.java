@@ -16,9 +16,9 @@ import io.tidemark.broker.sync.term.Inbox;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.SkippedPositions;
 import io.tidemark.broker.sync.term.Term;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.RejectedException;
-import io.tidemark.broker.wire.Rejection;
+import io.tidemark.broker.wire.RejectedOffset;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
@@ -78,7 +78,7 @@ final class Publisher {
     private final Inbox inbox;
     private final Environment environment;
     private final Tidemark tidemark;
-    final Claim claim;
+    final MasterClaim claim;
     private final long token;
     private final TableCopy copy;
     private final HeldPositions held;
@@ -180,12 +180,12 @@ final class Publisher {
     }
 
     /** Whether Tidemark still has this publisher's claim and writes. It lacks writes if it was restored from a backup. */
-    boolean isCurrent(Claim claim) {
+    boolean isCurrent(MasterClaim claim) {
         return claim.token == token && claim.sequence >= durableSequence;
     }
 
     /** Continues after a failure, with a claim that {@link #isCurrent}. */
-    void reconnected(Claim claim) {
+    void reconnected(MasterClaim claim) {
         adminWrites.reconnected(claim);
         incoming.reconnected();
     }
@@ -204,7 +204,7 @@ final class Publisher {
     }
 
     /** Returns the claim with the lineage that Tidemark has now. */
-    Claim published() {
+    MasterClaim published() {
         return claim.with(lineage.durable(), dormant ? claim.logPosition : holdBack.safePosition());
     }
 
@@ -465,8 +465,8 @@ final class Publisher {
                 token, number, appliedRevision, holdBack.safePosition(), mark, skipped.count(), text, rows, !awaited);
     }
 
-    private List<Rejection> write(Write write) throws IOException {
-        List<Rejection> rejections = tidemark.write(write);
+    private List<RejectedOffset> write(Write write) throws IOException {
+        List<RejectedOffset> rejections = tidemark.write(write);
         lineage.written(write.lineage, write.mark);
         durableSequence = write.sequence;
         durableRevision = write.seen;

@@ -9,8 +9,8 @@ import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.Standby;
-import io.tidemark.broker.sync.term.Succession;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.sync.term.TakeoverFacts;
+import io.tidemark.broker.wire.MasterClaim;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ final class Takeover {
 
     private final OwnStore store;
     private final Notices notices;
-    private final Succession succession;
+    private final TakeoverFacts succession;
     private final MasterProgress delays;
 
     /** Null once the takeover has been recorded, which frees its rows. */
@@ -30,7 +30,7 @@ final class Takeover {
 
     private boolean recorded;
 
-    Takeover(OwnStore store, Notices notices, Succession succession, MasterProgress delays, @Nullable Standby standby) {
+    Takeover(OwnStore store, Notices notices, TakeoverFacts succession, MasterProgress delays, @Nullable Standby standby) {
         this.delays = delays;
         this.store = store;
         this.notices = notices;
@@ -39,7 +39,7 @@ final class Takeover {
     }
 
     /** Reports a claim that is not this term's. It may be that of an earlier term of the same takeover. */
-    void saw(Claim claim) {
+    void saw(MasterClaim claim) {
         if (!recorded && (succession.previous == null || !claim.owner.equals(store.broker.address()))) {
             succession.previous = claim;
         }
@@ -61,7 +61,7 @@ final class Takeover {
         } else if (!recorded) {
             delays.countAvoided(taken(evidence, merge, hasTaken, late || delays.wasLate()));
         }
-        Claim previous = succession.previous;
+        MasterClaim previous = succession.previous;
         if (previous != null && previous.acting && store.broker.deliversWhileActing()) {
             notices.record(
                     "remote-escape",
@@ -76,7 +76,7 @@ final class Takeover {
 
     /** A later state of this store counts as another master's. A slave that has acted as master has stored no messages of its own. */
     private boolean showsOtherMaster(Evidence evidence) {
-        Claim previous = succession.previous;
+        MasterClaim previous = succession.previous;
         if (previous != null && previous.acting) {
             return evidence.log != Evidence.Log.SAME;
         }
@@ -149,7 +149,7 @@ final class Takeover {
     private String facts(Evidence evidence) {
         String address = store.broker.address();
         boolean wasMaster = succession.hasAttached;
-        Claim previous = succession.previous;
+        MasterClaim previous = succession.previous;
         if (previous == null || previous.token == 0 || (wasMaster && previous.owner.equals(address))) {
             return "";
         }
@@ -160,7 +160,7 @@ final class Takeover {
 
     /** Whether this broker's table or log shows that the previous master outlived its last write. */
     private boolean isStale(Evidence evidence) {
-        Claim previous = succession.previous;
+        MasterClaim previous = succession.previous;
         if (previous == null) {
             return false;
         }

@@ -5,7 +5,7 @@ import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.term.Standby;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.FeedPage;
 import io.tidemark.broker.wire.Row;
@@ -35,7 +35,7 @@ final class Follower {
     private final Tidemark tidemark;
     private final Standby standby;
     private long revision = FeedPage.NO_REVISION;
-    private @Nullable Claim claim;
+    private @Nullable MasterClaim claim;
     private long resumeNanos;
     private long retryMillis;
 

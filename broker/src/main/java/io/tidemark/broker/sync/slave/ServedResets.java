@@ -6,7 +6,7 @@ import io.tidemark.broker.sync.table.Commits;
 import io.tidemark.broker.sync.table.EarlyRequests;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.term.Standby;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.Write;
@@ -92,7 +92,7 @@ final class ServedResets implements EarlyRequests.Slave {
      * Releases the resets that consumers have taken in these rows, and returns whether that took a write. The write is the master's next one,
      * and changes no offset. It is thus fenced if the master has returned, and leaves alone a reset that no master has received.
      */
-    boolean release(Tidemark tidemark, Claim claim, Set<String> names) throws IOException {
+    boolean release(Tidemark tidemark, MasterClaim claim, Set<String> names) throws IOException {
         List<Row> rows = new ArrayList<>();
         for (String name : names) {
             SortedMap<Integer, Long> taken = taken(name);

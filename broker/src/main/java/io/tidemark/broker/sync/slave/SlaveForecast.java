@@ -9,7 +9,7 @@ import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.Standby;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import java.util.Collections;
 import java.util.List;
 
@@ -23,7 +23,7 @@ final class SlaveForecast {
     /** Thread-safe. */
     static void rehearse(OwnStore store, Standby standby, long firstLogEnd, Rehearsal rehearsal) {
         synchronized (standby) {
-            Claim newest = standby.newestClaim();
+            MasterClaim newest = standby.newestClaim();
             if (newest == null || standby.isClosed()) {
                 rehearsal.add(Risk.STARTING);
                 return;
@@ -61,7 +61,7 @@ final class SlaveForecast {
     }
 
     /** Whether the log has grown, but has not reached any checkpoint yet. Nothing then shows that it is another log. */
-    private static boolean isCatchingUp(long logEnd, long firstLogEnd, Claim newest) {
+    private static boolean isCatchingUp(long logEnd, long firstLogEnd, MasterClaim newest) {
         List<Checkpoint> checkpoints = Lineage.parse(newest.lineage).checkpoints;
         return logEnd > firstLogEnd
                 && !checkpoints.isEmpty()

@@ -16,7 +16,7 @@ import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.term.OwnStore;
 import io.tidemark.broker.sync.term.ServedOffsets;
 import io.tidemark.broker.sync.term.Standby;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
@@ -77,7 +77,7 @@ final class SlaveQueries {
 
     /** Reads the claim. */
     interface Claims {
-        Claim read() throws IOException;
+        MasterClaim read() throws IOException;
     }
 
     SlaveQueries(OwnStore store, Notices notices, Standby standby, ServedOffsets served, ServedResets resets) {

@@ -18,7 +18,7 @@ import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.SkippedPositions;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.sync.term.Term;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.FeedPage;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Row;
@@ -69,7 +69,7 @@ public final class SlaveTerm extends Term {
     private final SkippedPositions skipped;
     private final MasterCopies copies;
 
-    private @Nullable Claim claim;
+    private @Nullable MasterClaim claim;
 
     private long polledNanos;
     private long claimChangedNanos;
@@ -186,7 +186,7 @@ public final class SlaveTerm extends Term {
                     this::currentClaim,
                     (row, queueId) -> commits.getOrDefault(row, Collections.emptySortedMap())
                             .containsKey(queueId));
-            Claim current = pollClaim(false);
+            MasterClaim current = pollClaim(false);
             if (context.environment.nanos() - claimChangedNanos >= SILENCE_NANOS) {
                 passCommits(current);
             }
@@ -230,13 +230,13 @@ public final class SlaveTerm extends Term {
         });
     }
 
-    private Claim pollClaim(boolean now) throws IOException {
-        Claim before = claim;
+    private MasterClaim pollClaim(boolean now) throws IOException {
+        MasterClaim before = claim;
         long startNanos = context.environment.nanos();
         if (before != null && !now && status.cause.isEmpty() && startNanos - polledNanos < POLL_NANOS) {
             return before;
         }
-        Claim current = tidemark.describeClaim();
+        MasterClaim current = tidemark.describeClaim();
         boolean written = before != null && (current.token != before.token || current.sequence != before.sequence);
         if (before == null || current.token != before.token) {
             copies.claimed(before == null ? Lineage.EMPTY : Lineage.parse(before.lineage));
@@ -266,13 +266,13 @@ public final class SlaveTerm extends Term {
         return current;
     }
 
-    private Claim currentClaim() throws IOException {
-        Claim current = pollClaim(true);
+    private MasterClaim currentClaim() throws IOException {
+        MasterClaim current = pollClaim(true);
         copies.check();
         return current;
     }
 
-    private void passCommits(Claim polled) throws IOException {
+    private void passCommits(MasterClaim polled) throws IOException {
 
         if (commits.isEmpty() && waiters.isEmpty()) {
             return;
@@ -298,7 +298,7 @@ public final class SlaveTerm extends Term {
         long provenEnd = standby.provenEnd(evidence);
         commits.forEach((row, positions) -> positions.replaceAll(
                 (queueId, offset) -> context.store.log.clamp(RowNames.topic(row), queueId, offset, provenEnd)));
-        Claim current = polled;
+        MasterClaim current = polled;
         while (resets.release(tidemark, current, commits.keySet())) {
             // The next poll must not take this write for the master's.
             current = current.afterWrite();

@@ -44,7 +44,7 @@ public final class Commits {
     }
 
     /** Begins a synchronous commit. Must be called before the commit is compared with the resets, and enters the broker's table. */
-    public WaitingCommit begin(String row, int queueId, long offset, CommitListener listener, long nowNanos) {
+    public WaitingCommit begin(String row, int queueId, long offset, DurabilityListener listener, long nowNanos) {
         int bucket = bucket(row);
         int before = overrulings.get(bucket);
         return new WaitingCommit(

@@ -1,6 +1,6 @@
 package io.tidemark.broker.sync.table;
 
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** What Tidemark has for this broker, read after claiming it. */
 public final class StoredOffsets {
-    public final Claim claim;
+    public final MasterClaim claim;
 
     /** All rows, by name. */
     public final Map<String, Row> rows;
@@ -32,7 +32,7 @@ public final class StoredOffsets {
      *
      * @param appliedRevision the revision up to which the broker's table has Tidemark's changes
      */
-    public StoredOffsets(Tidemark tidemark, Claim claim, long appliedRevision) throws IOException {
+    public StoredOffsets(Tidemark tidemark, MasterClaim claim, long appliedRevision) throws IOException {
         this.claim = claim;
         RowPage changes = tidemark.watch(0, 0);
         overflowed = changes.relist;

@@ -26,7 +26,7 @@ public final class WaitingCommit {
     /** Whether anything but a commit may have changed the broker's row since this commit arrived. */
     private final BooleanSupplier isOverruled;
 
-    private final CommitListener listener;
+    private final DurabilityListener listener;
     private final AtomicBoolean done = new AtomicBoolean();
 
     WaitingCommit(
@@ -35,7 +35,7 @@ public final class WaitingCommit {
             long offset,
             long deadlineNanos,
             BooleanSupplier isOverruled,
-            CommitListener listener) {
+            DurabilityListener listener) {
         this.row = row;
         this.queueId = queueId;
         this.offset = offset;

@@ -18,7 +18,7 @@ public final class Context {
     public final Notices notices;
     public final PluginLog logger;
     public final HeldDelivery delivery;
-    public final Succession succession = new Succession();
+    public final TakeoverFacts succession = new TakeoverFacts();
 
     /** How long a new master waits for Tidemark's offsets. */
     public final long attachTimeoutNanos;

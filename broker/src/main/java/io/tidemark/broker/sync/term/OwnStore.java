@@ -15,7 +15,7 @@ import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.TouchedPositions;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import java.util.Collection;
 import java.util.Collections;
@@ -74,17 +74,17 @@ public final class OwnStore {
      * @param own the table's row when the broker got its role
      * @param logEnd the end of the log at that time
      */
-    public Evidence evidence(Claim claim, TableState own, long logEnd) {
+    public Evidence evidence(MasterClaim claim, TableState own, long logEnd) {
         return evidence(claim, own, logEnd, Collections.emptyList());
     }
 
     /** As above, for a master that would take the offsets of these rows. */
-    public Evidence evidence(Claim claim, TableState own, long logEnd, Collection<Row> rows) {
+    public Evidence evidence(MasterClaim claim, TableState own, long logEnd, Collection<Row> rows) {
         return new Evidence(broker, record, claim, own, mark.read().merged, logEnd, mode, rows);
     }
 
     /** Compares the current table and log with a claim's lineage. */
-    public Evidence evidence(Claim claim) {
+    public Evidence evidence(MasterClaim claim) {
         return evidence(claim, mark.read(), log.end());
     }
 

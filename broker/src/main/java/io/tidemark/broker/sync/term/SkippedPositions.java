@@ -6,7 +6,7 @@ import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.TableCopy;
-import io.tidemark.broker.wire.Rejection;
+import io.tidemark.broker.wire.RejectedOffset;
 import io.tidemark.broker.wire.Row;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,9 +80,9 @@ public final class SkippedPositions {
     }
 
     /** Records the result of writing the {@link #sendable} part of these rows. */
-    public void record(List<Row> changes, List<Rejection> rejections) {
+    public void record(List<Row> changes, List<RejectedOffset> rejections) {
         Map<String, Map<Integer, String>> reasons = new HashMap<>();
-        for (Rejection rejection : rejections) {
+        for (RejectedOffset rejection : rejections) {
             reasons.computeIfAbsent(rejection.row, row -> new HashMap<>()).put(rejection.queueId, rejection.reason);
         }
         for (Row row : changes) {

@@ -10,7 +10,7 @@ import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.table.Rows;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Row;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -63,7 +63,7 @@ public final class Standby {
     /** By row name, the value of {@link #marks} at a client's commit on this slave, while older changes may still arrive. */
     private final Map<String, Long> marksAtCommit = new HashMap<>();
 
-    private @Nullable Claim newestClaim;
+    private @Nullable MasterClaim newestClaim;
     private long newestNanos;
 
     /** The log's end and the time at the last {@link #sampleLog}. */
@@ -159,12 +159,12 @@ public final class Standby {
     }
 
     /** Returns the claim of the newest change, proven or not; null before the first. */
-    public synchronized @Nullable Claim newestClaim() {
+    public synchronized @Nullable MasterClaim newestClaim() {
         return newestClaim;
     }
 
     /** Notes whether the log has grown, and from which master. A successor has another address, or has needed the time to restart. */
-    public synchronized void sampleLog(@Nullable Claim claim, long readNanos) {
+    public synchronized void sampleLog(@Nullable MasterClaim claim, long readNanos) {
         long end = store.log.end();
         if (claim == null || store.broker.followsOtherThan(claim.owner)) {
             tailToken = 0;
@@ -186,7 +186,7 @@ public final class Standby {
     }
 
     /** Returns for how long, at least, the claim's holder went on replicating after its last write to Tidemark. May be negative. */
-    public synchronized long unsentMillis(Claim last) {
+    public synchronized long unsentMillis(MasterClaim last) {
         if (newestClaim == null || newestClaim.token != last.token) {
             return 0;
         }

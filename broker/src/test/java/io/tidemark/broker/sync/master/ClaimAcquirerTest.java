@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.sync.RulesFixture;
 import io.tidemark.broker.sync.port.Role;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.Write;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClaimAcquirerTest extends RulesFixture {
     private final Tidemark connection = tidemark.connect();
 
-    private Claim attempt(ClaimAcquirer claimant) throws IOException {
+    private MasterClaim attempt(ClaimAcquirer claimant) throws IOException {
         return claimant.claim(connection, connection.describeClaim());
     }
 

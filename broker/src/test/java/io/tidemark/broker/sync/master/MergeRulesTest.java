@@ -9,7 +9,7 @@ import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.sync.term.ServedOffsets;
-import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.MasterClaim;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +88,7 @@ class MergeRulesTest extends RulesFixture {
         if (own != null) {
             broker.commit(ROW, 0, own);
         }
-        Claim claim = claim(relation);
+        MasterClaim claim = claim(relation);
         if (how.contains("writer")) {
             String store = Long.toString(context.store.record.id(), Character.MAX_RADIX);
             claim = claim.with(claim.lineage.replace("store=1:", "store=" + store + ":"), claim.logPosition);

@@ -22,7 +22,7 @@ import io.tidemark.server.request.ReadResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.WriteResponder;
 import io.tidemark.server.verdict.BrokerMembers;
-import io.tidemark.server.verdict.Takeover;
+import io.tidemark.server.verdict.TakeoverNote;
 import java.util.Optional;
 
 /** Handles {@code DESCRIBE_CLAIM}, {@code CLAIM_BROKER} and {@code NOTE_BROKER}. */
@@ -97,7 +97,7 @@ public final class ClaimHandlers {
     /** Returns as much of a notice as fits in the reason of an event. The facts come last, and matter more than the remedy. */
     private static String reason(NoteBrokerRequestHeader header) {
         String reason = header.kind() + ": " + header.text();
-        Optional<Takeover> takeover = Takeover.parse(reason);
+        Optional<TakeoverNote> takeover = TakeoverNote.parse(reason);
         if (takeover.isPresent() && reason.length() > Author.TEXT_LENGTH_MAX) {
             String facts = " (" + takeover.get().facts() + ")";
             reason = Authors.shortened(

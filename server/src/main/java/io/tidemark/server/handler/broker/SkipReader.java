@@ -11,8 +11,8 @@ import io.tidemark.advice.SkipNote;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.history.EventFilter;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.server.request.BrokerNames;
@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the skipped offsets, and the resets since, from the history. The report says how many skips a failed or cut read leaves out. */
-record SkipReader(History history, BrokerNames brokers) {
+record SkipReader(OffsetHistory history, BrokerNames brokers) {
     private static final Logger LOG = LoggerFactory.getLogger(SkipReader.class);
     private static final int PAGES_MAX = 5;
 
@@ -52,20 +52,20 @@ record SkipReader(History history, BrokerNames brokers) {
                         resets -> then.accept(new SkipHistory(notes(notes), resets(resets)))));
     }
 
-    private void read(ChangeKind kind, long sinceMillis, Consumer<List<HistoryEvent>> then) {
-        HistoryRange range = new HistoryRange(History.ALL_GROUPS, "", sinceMillis, Long.MAX_VALUE)
+    private void read(ChangeKind kind, long sinceMillis, Consumer<List<RecordedEvent>> then) {
+        HistoryRange range = new HistoryRange(OffsetHistory.ALL_GROUPS, "", sinceMillis, Long.MAX_VALUE)
                 .with(new EventFilter("", kind, false, EventFilter.Scope.ALL));
-        List<HistoryEvent> events = new ArrayList<>();
-        history.events(range, "", History.PAGE_POSITIONS_MAX, new ReadListener<>() {
+        List<RecordedEvent> events = new ArrayList<>();
+        history.events(range, "", OffsetHistory.PAGE_POSITIONS_MAX, new ReadListener<>() {
             private int pages;
 
             @Override
-            public void completed(long revision, HistoryPage<HistoryEvent> page) {
+            public void completed(long revision, HistoryPage<RecordedEvent> page) {
                 events.addAll(page.items());
                 if (page.next().isEmpty() || ++pages == PAGES_MAX) {
                     then.accept(events);
                 } else {
-                    history.events(range, page.next(), History.PAGE_POSITIONS_MAX, this);
+                    history.events(range, page.next(), OffsetHistory.PAGE_POSITIONS_MAX, this);
                 }
             }
 
@@ -77,9 +77,9 @@ record SkipReader(History history, BrokerNames brokers) {
         });
     }
 
-    private List<SkipHistory.Noted> notes(List<HistoryEvent> events) {
+    private List<SkipHistory.Noted> notes(List<RecordedEvent> events) {
         List<SkipHistory.Noted> notes = new ArrayList<>();
-        for (HistoryEvent event : events) {
+        for (RecordedEvent event : events) {
             BrokerEvent.brokerOf(event.subject(), brokers.told(""))
                     .flatMap(broker -> SkipNote.parse(
                                     event.group(), event.author().reason())
@@ -89,7 +89,7 @@ record SkipReader(History history, BrokerNames brokers) {
         return notes;
     }
 
-    private List<SkipHistory.Reset> resets(List<HistoryEvent> events) {
+    private List<SkipHistory.Reset> resets(List<RecordedEvent> events) {
         return events.stream()
                 .flatMap(event -> event.changes().stream()
                         .filter(change -> change.after() != OffsetView.NONE)

@@ -11,15 +11,15 @@ import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.Rejection;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.advice.BrokerEvent;
 import io.tidemark.advice.BrokerFacts;
 import io.tidemark.advice.SiteReport;
 import io.tidemark.advice.SkipHistory;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.server.access.AccessControl;
@@ -109,9 +109,9 @@ public final class VerdictHandlers {
             then.accept(SiteReport.Failovers.unreadable("the account lacks the permission GET for *@*"));
             return;
         }
-        store.history().events(HistoryRange.of(""), "", History.PAGE_POSITIONS_MAX, new ReadListener<>() {
+        store.history().events(HistoryRange.of(""), "", OffsetHistory.PAGE_POSITIONS_MAX, new ReadListener<>() {
             @Override
-            public void completed(long revision, HistoryPage<HistoryEvent> page) {
+            public void completed(long revision, HistoryPage<RecordedEvent> page) {
                 List<BrokerEvent.Source> events = page.items().stream()
                         .flatMap(event -> BrokerEvent.brokerOf(event.subject(), brokers.told("")).stream()
                                 .map(broker -> new BrokerEvent.Source(
@@ -152,7 +152,7 @@ public final class VerdictHandlers {
                         .toList();
                 Map<String, Object> body = new LinkedHashMap<>(
                         Map.of("brokers", facts.stream().map(BrokerFacts::check).toList()));
-                List<Rejection> rejections = members.rejections();
+                List<RejectedClient> rejections = members.rejections();
                 if (!rejections.isEmpty()) {
                     body.put("rejections", rejections);
                 }

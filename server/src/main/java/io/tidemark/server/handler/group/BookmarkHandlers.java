@@ -1,7 +1,7 @@
 package io.tidemark.server.handler.group;
 
 import io.tidemark.table.Author;
-import io.tidemark.table.Bookmark;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.OffsetView;
@@ -113,20 +113,20 @@ public final class BookmarkHandlers {
     private static String name(RemotingCommand request) {
         String name = BookmarkRequestHeader.from(request.extFields()).name();
         try {
-            return Bookmark.requireName(name);
+            return StoredBookmark.requireName(name);
         } catch (IllegalArgumentException e) {
             throw WireNames.invalid(FieldName.NAME, e);
         }
     }
 
-    private static Optional<Bookmark> find(List<Bookmark> all, String name, String group) {
+    private static Optional<StoredBookmark> find(List<StoredBookmark> all, String name, String group) {
         return all.stream()
                 .filter(bookmark -> bookmark.name().equals(name) && covers(bookmark, group))
                 .findFirst();
     }
 
     /** Returns whether a request for {@code group}, which is "" for all groups, may see the bookmark. */
-    private static boolean covers(Bookmark bookmark, String group) {
+    private static boolean covers(StoredBookmark bookmark, String group) {
         return group.isEmpty() || bookmark.group().isEmpty() || bookmark.group().equals(group);
     }
 
@@ -135,7 +135,7 @@ public final class BookmarkHandlers {
                 + "; see 'tidemark bookmarks list'";
     }
 
-    private static BookmarkListBody.Bookmark listed(Bookmark bookmark) {
+    private static BookmarkListBody.Bookmark listed(StoredBookmark bookmark) {
         return new BookmarkListBody.Bookmark(
                 bookmark.name(),
                 bookmark.group(),

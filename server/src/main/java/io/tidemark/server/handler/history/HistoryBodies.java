@@ -5,7 +5,7 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.SamplesBody;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistorySample;
 import io.tidemark.history.KnownOffset;
@@ -26,11 +26,11 @@ final class HistoryBodies {
 
     private HistoryBodies() {}
 
-    static EventsBody events(HistoryPage<HistoryEvent> page) {
+    static EventsBody events(HistoryPage<RecordedEvent> page) {
         return new EventsBody(
                 page.items().stream().map(HistoryBodies::event).toList(),
                 page.knownSinceMillis(),
-                page.complete() && page.items().stream().noneMatch(HistoryEvent::truncated),
+                page.complete() && page.items().stream().noneMatch(RecordedEvent::truncated),
                 page.next());
     }
 
@@ -49,7 +49,7 @@ final class HistoryBodies {
         return new SamplesBody(samples, page.knownSinceMillis(), page.complete(), page.next());
     }
 
-    private static EventsBody.Event event(HistoryEvent event) {
+    private static EventsBody.Event event(RecordedEvent event) {
         Author author = event.author();
         return new EventsBody.Event(
                 event.revision(),
@@ -66,7 +66,7 @@ final class HistoryBodies {
                 event.group());
     }
 
-    private static EventsBody.Change change(HistoryEvent.Change change) {
+    private static EventsBody.Change change(RecordedEvent.Change change) {
         String row = change.key().row();
         return new EventsBody.Change(
                 RowKey.broker(row),

@@ -16,8 +16,8 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.history.AsOf;
 import io.tidemark.history.EventFilter;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.server.access.AccessControl;
@@ -129,9 +129,9 @@ public final class HistoryHandlers {
     }
 
     /** Removes what events reveal of groups besides their own: the number of their positions, and a clone's source. */
-    private static HistoryPage<HistoryEvent> withoutOtherGroups(HistoryPage<HistoryEvent> page) {
-        List<HistoryEvent> events = page.items().stream()
-                .map(event -> new HistoryEvent(
+    private static HistoryPage<RecordedEvent> withoutOtherGroups(HistoryPage<RecordedEvent> page) {
+        List<RecordedEvent> events = page.items().stream()
+                .map(event -> new RecordedEvent(
                         event.revision(),
                         event.timeMillis(),
                         event.author(),
@@ -163,7 +163,7 @@ public final class HistoryHandlers {
                             samplePositionsMax,
                             responder(
                                     exchange,
-                                    page -> HistoryBodies.pastOffsets(page, group.equals(History.ALL_GROUPS))
+                                    page -> HistoryBodies.pastOffsets(page, group.equals(OffsetHistory.ALL_GROUPS))
                                             .encode()));
         }
     }
@@ -197,7 +197,7 @@ public final class HistoryHandlers {
     }
 
     private void respondWithOperation(
-            RequestExchange exchange, OperationRequestHeader header, long revision, HistoryPage<HistoryEvent> page) {
+            RequestExchange exchange, OperationRequestHeader header, long revision, HistoryPage<RecordedEvent> page) {
         if (header.after().isEmpty() && page.items().isEmpty() && page.next().isEmpty()) {
             exchange.fail(
                     ErrorKind.NOT_FOUND,
@@ -222,7 +222,7 @@ public final class HistoryHandlers {
     }
 
     /** An event without positions does not show which group it belongs to, so it needs the permission for all groups. */
-    private static List<Need> needs(List<HistoryEvent> events) {
+    private static List<Need> needs(List<RecordedEvent> events) {
         if (events.stream().anyMatch(event -> event.changes().isEmpty())) {
             return List.of(new Need(Permission.GET, "", ""));
         }
@@ -244,7 +244,7 @@ public final class HistoryHandlers {
 
     private static String group(ExtFields fields) {
         return fields.get(FieldName.CONSUMER_GROUP) == null
-                ? History.ALL_GROUPS
+                ? OffsetHistory.ALL_GROUPS
                 : NameFields.requireGroup(fields, FieldName.CONSUMER_GROUP);
     }
 }

@@ -13,7 +13,7 @@ import io.tidemark.core.protocol.lag.LagPaging;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import io.tidemark.advice.GroupAdvice;
 import io.tidemark.server.lag.GroupTally;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.lag.LagView;
 import io.tidemark.server.lag.RowLag;
 import io.tidemark.server.request.BrokerNames;
@@ -37,9 +37,9 @@ public final class DescribeGroupLagHandler implements RequestHandler {
 
     private final BrokerNames brokers;
     private final TableScans scans;
-    private final Lag lag;
+    private final NodeLag lag;
 
-    public DescribeGroupLagHandler(BrokerNames brokers, TableScans scans, Lag lag) {
+    public DescribeGroupLagHandler(BrokerNames brokers, TableScans scans, NodeLag lag) {
         this.brokers = brokers;
         this.scans = scans;
         this.lag = lag;

@@ -11,7 +11,7 @@ import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.LagPaging;
 import io.tidemark.core.protocol.lag.ListGroupLagRequestHeader;
 import io.tidemark.server.lag.GroupTally;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.lag.LagView;
 import io.tidemark.server.lag.TableTally;
 import io.tidemark.server.request.BrokerNames;
@@ -33,9 +33,9 @@ import java.util.Optional;
 public final class ListGroupLagHandler implements RequestHandler {
     private final BrokerNames brokers;
     private final TableScans scans;
-    private final Lag lag;
+    private final NodeLag lag;
 
-    public ListGroupLagHandler(BrokerNames brokers, TableScans scans, Lag lag) {
+    public ListGroupLagHandler(BrokerNames brokers, TableScans scans, NodeLag lag) {
         this.brokers = brokers;
         this.scans = scans;
         this.lag = lag;

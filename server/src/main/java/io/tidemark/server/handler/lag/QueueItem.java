@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.lag;
 
-import static io.tidemark.server.lag.PositionLag.orNull;
+import static io.tidemark.server.lag.PositionStanding.orNull;
 
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupLagBody;
@@ -9,7 +9,7 @@ import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.ResetObservation;
 import io.tidemark.core.protocol.lag.ResetState;
 import io.tidemark.server.lag.LagStanding;
-import io.tidemark.server.lag.PositionLag;
+import io.tidemark.server.lag.PositionStanding;
 import io.tidemark.server.lag.RowLag;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param i the index of its position in the row, or {@link #NO_OFFSET}
  */
-record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
+record QueueItem(RowLag row, int i, int queueId, PositionStanding lag) {
     static final int NO_OFFSET = -1;
 
     LagStanding standing() {

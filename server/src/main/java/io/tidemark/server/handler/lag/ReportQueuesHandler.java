@@ -6,7 +6,7 @@ import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
@@ -15,14 +15,14 @@ import io.tidemark.server.request.StoreFailures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles {@code REPORT_QUEUES}: passes a broker's report to {@link Lag}. */
+/** Handles {@code REPORT_QUEUES}: passes a broker's report to {@link NodeLag}. */
 public final class ReportQueuesHandler implements RequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ReportQueuesHandler.class);
 
     private final BrokerNames brokers;
-    private final Lag lag;
+    private final NodeLag lag;
 
-    public ReportQueuesHandler(BrokerNames brokers, Lag lag) {
+    public ReportQueuesHandler(BrokerNames brokers, NodeLag lag) {
         this.brokers = brokers;
         this.lag = lag;
     }

@@ -5,7 +5,7 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.lag.LagView;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerScope;
@@ -27,14 +27,14 @@ public final class BrokerConsumeStatsHandler implements RequestHandler {
     private final BrokerNames brokers;
     private final TableScans scans;
     private final String clientAddress;
-    private final Lag lag;
+    private final NodeLag lag;
 
     /**
      * Creates the handler.
      *
      * @param clientAddress the address advertised to clients
      */
-    public BrokerConsumeStatsHandler(BrokerNames brokers, TableScans scans, String clientAddress, Lag lag) {
+    public BrokerConsumeStatsHandler(BrokerNames brokers, TableScans scans, String clientAddress, NodeLag lag) {
         this.brokers = brokers;
         this.scans = scans;
         this.lag = lag;

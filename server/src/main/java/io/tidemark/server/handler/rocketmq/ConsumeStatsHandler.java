@@ -6,7 +6,7 @@ import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.server.lag.Lag;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerScope;
 import io.tidemark.server.request.ClientVersions;
@@ -37,9 +37,9 @@ public final class ConsumeStatsHandler implements RequestHandler {
 
     private final BrokerNames brokers;
     private final TableScans scans;
-    private final Lag lag;
+    private final NodeLag lag;
 
-    public ConsumeStatsHandler(BrokerNames brokers, TableScans scans, Lag lag) {
+    public ConsumeStatsHandler(BrokerNames brokers, TableScans scans, NodeLag lag) {
         this.brokers = brokers;
         this.scans = scans;
         this.lag = lag;

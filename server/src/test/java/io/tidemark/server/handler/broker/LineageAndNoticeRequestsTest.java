@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.table.Author;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.table.Claim;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
@@ -56,7 +56,7 @@ class LineageAndNoticeRequestsTest {
     @Test
     void aNoticeNeedsNoTokenAndChangesNothingElse() throws Exception {
         Claim before = served.store.claims().get(0);
-        String text = "x".repeat(Notice.TEXT_LENGTH_MAX);
+        String text = "x".repeat(StoredNotice.TEXT_LENGTH_MAX);
 
         assertThat(new BrokerSession(served, "broker-b")
                         .note("name-clash", text)
@@ -65,7 +65,7 @@ class LineageAndNoticeRequestsTest {
 
         Claim after = served.store.claims().get(0);
         assertThat(after).usingRecursiveComparison().ignoringFields("notice").isEqualTo(before);
-        assertThat(after.notice()).extracting(Notice::kind, Notice::text).containsExactly("name-clash", text);
+        assertThat(after.notice()).extracting(StoredNotice::kind, StoredNotice::text).containsExactly("name-clash", text);
         assertThat(served.store.lastAuthor())
                 .extracting(Author::reason)
                 .isEqualTo("name-clash: " + "x".repeat(241) + "...");

@@ -17,8 +17,8 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.SamplesBody;
 import io.tidemark.history.AsOf;
 import io.tidemark.history.EventFilter;
-import io.tidemark.history.History;
-import io.tidemark.history.HistoryEvent;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.HistorySample;
 import io.tidemark.history.KnownOffset;
@@ -50,8 +50,8 @@ class HistoryRequestsTest extends AccountFixture {
         served.store.historyIs(history);
     }
 
-    private static HistoryEvent event(long revision, boolean truncated, PositionKey... keys) {
-        return new HistoryEvent(
+    private static RecordedEvent event(long revision, boolean truncated, PositionKey... keys) {
+        return new RecordedEvent(
                 revision,
                 1_000,
                 new Author(ChangeKind.UNDO, "ops", "10.0.0.7", "why", 77, 5),
@@ -59,7 +59,7 @@ class HistoryRequestsTest extends AccountFixture {
                 9,
                 truncated,
                 Arrays.stream(keys)
-                        .map(key -> new HistoryEvent.Change(key, 8, -1))
+                        .map(key -> new RecordedEvent.Change(key, 8, -1))
                         .toList());
     }
 
@@ -93,8 +93,8 @@ class HistoryRequestsTest extends AccountFixture {
     @Test
     void theEventsOfAllGroupsAreLimitedToWhatTheAccountMayRead() throws Exception {
         Author cloner = new Author(ChangeKind.CLONE, "ops", "", "", 0, 0);
-        List<HistoryEvent.Change> changes = List.of(new HistoryEvent.Change(BILLING, 8, 9));
-        history.events.add(new HistoryEvent(7, 1_000, cloner, "from group payroll", 9, false, changes, "billing"));
+        List<RecordedEvent.Change> changes = List.of(new RecordedEvent.Change(BILLING, 8, 9));
+        history.events.add(new RecordedEvent(7, 1_000, cloner, "from group payroll", 9, false, changes, "billing"));
 
         RemotingCommand restricted = succeeded(as("reader").call(RequestCode.READ_HISTORY, "search=Bill kind=clone"));
         RemotingCommand full = succeeded(ops.call(RequestCode.READ_HISTORY, "max=5"));
@@ -102,7 +102,7 @@ class HistoryRequestsTest extends AccountFixture {
         HistoryRange range = (HistoryRange) history.reads.get(0).get(0);
         EventFilter.Scope readable = range.filter().readable();
         assertThat(range)
-                .isEqualTo(HistoryRange.of(History.ALL_GROUPS)
+                .isEqualTo(HistoryRange.of(OffsetHistory.ALL_GROUPS)
                         .with(new EventFilter("bill", ChangeKind.CLONE, false, readable)));
         assertThat(readable.includes("orders", "billing")).isTrue();
         assertThat(readable.includes("", "billing")).isFalse();

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.tidemark.table.Author;
-import io.tidemark.table.Bookmark;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.table.Claimant;
 import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.Notice;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
@@ -67,7 +67,7 @@ class CommandCodecFuzzTest {
                                         new WriteBrokerOffsets(
                                                 7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS, "eu 100:9ae0", true)),
                                         new WriteBrokerOffsets(7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS), ROWS),
-                                        new NoteBroker("", new Notice("other-log", "mount the volume", 7)),
+                                        new NoteBroker("", new StoredNotice("other-log", "mount the volume", 7)),
                                         new AdvanceBrokerOffsets(8, 1, 0, ROWS),
                                         new Authored(
                                                 new Author(ChangeKind.IMPORT, "ops", "host:1", "迁移", 9, 0), COMMIT),
@@ -141,7 +141,7 @@ class CommandCodecFuzzTest {
         });
         table.claims().forEach(claim -> positionsAndHash[1] += claim.computeHash());
         table.groupClaims().forEach(claim -> positionsAndHash[1] += TableHash.groupClaimHash(claim));
-        for (Bookmark bookmark : table.bookmarks()) {
+        for (StoredBookmark bookmark : table.bookmarks()) {
             long[] rowsHash = {0};
             table.<RuntimeException>forEachBookmarkedRow(
                     bookmark.name(), (row, offsets) -> rowsHash[0] += TableHash.positionsHash(row, offsets));

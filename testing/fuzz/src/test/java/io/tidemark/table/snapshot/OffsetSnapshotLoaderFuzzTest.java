@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.tidemark.table.Bookmark;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.fuzz.AllocationBound;
 import io.tidemark.fuzz.Checksums;
@@ -48,7 +48,7 @@ class OffsetSnapshotLoaderFuzzTest {
             table.<RuntimeException>forEachRow(positions::add);
             table.claims().forEach(positions::add);
             table.groupClaims().forEach(positions::add);
-            for (Bookmark bookmark : table.bookmarks()) {
+            for (StoredBookmark bookmark : table.bookmarks()) {
                 WrittenPositions rows = new WrittenPositions();
                 table.<RuntimeException>forEachBookmarkedRow(bookmark.name(), rows::add);
                 positions.add(bookmark, rows);
