@@ -1,8 +1,8 @@
 package io.tidemark.advice;
 
-import io.tidemark.core.text.Words;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tidemark.core.protocol.verdict.FailoverNote;
+import io.tidemark.core.text.Words;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.tidemark.advice;
 
-import io.tidemark.core.text.Words;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.core.protocol.verdict.Uncovered;
+import io.tidemark.core.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.tidemark.advice;
 
-import io.tidemark.core.text.Words;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagBody.Position;
 import io.tidemark.core.protocol.lag.GroupLagBody.Step;
@@ -8,6 +7,7 @@ import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.ResetState;
+import io.tidemark.core.text.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -12,7 +12,8 @@ public record LegendEntry(String term, String meaning) {
             new LegendEntry(
                     "Observing",
                     "The broker only reports to Tidemark. It and its consumers do not depend on Tidemark."),
-            new LegendEntry("Full mode", "A broker that restarts or takes over loads the consumer offsets from Tidemark."),
+            new LegendEntry(
+                    "Full mode", "A broker that restarts or takes over loads the consumer offsets from Tidemark."),
             new LegendEntry(
                     "Keep running",
                     "The consumers outlive the failover. They repeat only delayed and timer messages, retries,"
@@ -21,6 +22,7 @@ public record LegendEntry(String term, String meaning) {
                     "Restart",
                     "The consumers restart too, and repeat everything since the offsets that the new master has."
                             + " That includes messages that a group's filter leaves out."),
-            new LegendEntry("Peak", "The most messages that a failover without Tidemark would have repeated in the period."),
+            new LegendEntry(
+                    "Peak", "The most messages that a failover without Tidemark would have repeated in the period."),
             new LegendEntry("Not counted", NOT_COUNTED));
 }

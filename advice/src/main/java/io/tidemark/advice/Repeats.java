@@ -1,6 +1,7 @@
 package io.tidemark.advice;
 
 import io.tidemark.core.text.Words;
+
 /**
  * The messages that one failover would have repeated in a period, without Tidemark and with it.
  *

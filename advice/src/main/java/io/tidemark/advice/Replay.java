@@ -1,7 +1,7 @@
 package io.tidemark.advice;
 
-import io.tidemark.core.text.Words;
 import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.tidemark.advice;
 
-import io.tidemark.core.text.Words;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagBody.Step;
 import io.tidemark.core.protocol.lag.ResetObservation;
 import io.tidemark.core.protocol.lag.ResetState;
+import io.tidemark.core.text.Words;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tidemark.advice;
 
-import io.tidemark.core.text.Words;
 import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.verdict.Stake;
+import io.tidemark.core.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

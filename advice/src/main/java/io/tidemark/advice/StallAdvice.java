@@ -1,11 +1,11 @@
 package io.tidemark.advice;
 
-import io.tidemark.core.text.Words;
 import static io.tidemark.advice.GroupAdvice.step;
 
 import io.tidemark.core.protocol.lag.GroupLagBody.Observer;
 import io.tidemark.core.protocol.lag.GroupLagBody.Position;
 import io.tidemark.core.protocol.lag.GroupLagBody.Step;
+import io.tidemark.core.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -4,11 +4,11 @@ import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.table.Claim;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.table.Claim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

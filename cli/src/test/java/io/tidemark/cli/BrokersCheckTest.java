@@ -3,6 +3,7 @@ package io.tidemark.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.advice.SiteReport;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.RequestCode;
@@ -12,7 +13,6 @@ import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
-import io.tidemark.advice.SiteReport;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;

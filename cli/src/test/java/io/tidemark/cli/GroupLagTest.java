@@ -2,6 +2,7 @@ package io.tidemark.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.advice.GroupAdvice;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.ErrorKind;
@@ -11,7 +12,6 @@ import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
-import io.tidemark.advice.GroupAdvice;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,9 @@ package io.tidemark.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.advice.BrokerEvent;
+import io.tidemark.advice.SiteReport;
+import io.tidemark.advice.verdict.Verdicts;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
@@ -9,9 +12,6 @@ import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.advice.verdict.Verdicts;
-import io.tidemark.advice.BrokerEvent;
-import io.tidemark.advice.SiteReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,6 +2,7 @@ package io.tidemark.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.advice.verdict.Verdicts;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.RequestCode;
@@ -9,7 +10,6 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
-import io.tidemark.advice.verdict.Verdicts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.tidemark.cli;
 
-import io.tidemark.table.stopped.OfflineBootstrapper;
-import io.tidemark.table.stopped.OfflineBootstrap;
 import io.tidemark.table.stopped.BootstrapPlan;
 import io.tidemark.table.stopped.BootstrapPlan.Standing;
+import io.tidemark.table.stopped.OfflineBootstrap;
+import io.tidemark.table.stopped.OfflineBootstrapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.tidemark.cli;
 
-import io.tidemark.table.stopped.LoggedEntry;
-import io.tidemark.table.stopped.StoppedLog;
 import io.tidemark.table.Author;
 import io.tidemark.table.ChangeKind;
+import io.tidemark.table.stopped.LoggedEntry;
+import io.tidemark.table.stopped.StoppedLog;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,10 +1,11 @@
 package io.tidemark.cli;
 
+import io.tidemark.advice.BrokerFacts;
+import io.tidemark.advice.SiteReport;
 import io.tidemark.client.ScriptedNode;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.ChangedResponseHeader;
@@ -31,9 +32,8 @@ import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
-import io.tidemark.advice.BrokerFacts;
-import io.tidemark.advice.SiteReport;
 import io.tidemark.core.version.BuildVersion;
+import io.tidemark.table.RowSelection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

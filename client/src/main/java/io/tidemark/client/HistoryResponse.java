@@ -21,7 +21,8 @@ record HistoryResponse<T>(List<T> items, long revision, long knownSinceMillis, b
         EventsBody body = EventsBody.decode(response.body());
         List<HistoryEvent> events =
                 body.events().stream().map(event -> event(event, group)).toList();
-        return new HistoryResponse<>(events, response.revision(), body.knownSinceMillis(), body.complete(), body.next());
+        return new HistoryResponse<>(
+                events, response.revision(), body.knownSinceMillis(), body.complete(), body.next());
     }
 
     /** @param group the group that was asked for, or "" */
@@ -37,7 +38,8 @@ record HistoryResponse<T>(List<T> items, long revision, long knownSinceMillis, b
                         Results.offset(sample.offset()),
                         Times.known(sample.timeMillis())))
                 .toList();
-        return new HistoryResponse<>(samples, response.revision(), body.knownSinceMillis(), body.complete(), body.next());
+        return new HistoryResponse<>(
+                samples, response.revision(), body.knownSinceMillis(), body.complete(), body.next());
     }
 
     /** Appends events, and joins the parts of an event that continues from the previous page. */

@@ -2,6 +2,8 @@ package io.tidemark.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.advice.BrokerState;
+import io.tidemark.advice.Skip;
 import io.tidemark.broker.replica.Gap;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.report.Notice;
@@ -13,10 +15,8 @@ import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.ResetObservation;
 import io.tidemark.core.protocol.lag.ResetState;
-import io.tidemark.advice.BrokerState;
-import io.tidemark.advice.Skip;
-import io.tidemark.raft.StoreStatus;
 import io.tidemark.history.HistoryStatus;
+import io.tidemark.raft.StoreStatus;
 import io.tidemark.server.verdict.TakeoverNote;
 import java.io.IOException;
 import java.nio.file.Files;

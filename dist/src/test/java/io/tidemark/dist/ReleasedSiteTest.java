@@ -2,8 +2,8 @@ package io.tidemark.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.testkit.Fixture;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

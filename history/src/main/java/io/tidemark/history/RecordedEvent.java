@@ -1,8 +1,8 @@
 package io.tidemark.history;
 
-import io.tidemark.table.Author;
-import io.tidemark.core.offset.PositionKey;
 import io.tidemark.advice.BrokerEvent;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.table.Author;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.tidemark.raft;
 
-import io.tidemark.table.command.Command;
 import io.tidemark.table.TableSummary;
+import io.tidemark.table.command.Command;
 import java.util.concurrent.CompletableFuture;
 
 /** Follows the state machine, to build the history. Called on the state machine thread; must neither block nor throw. */

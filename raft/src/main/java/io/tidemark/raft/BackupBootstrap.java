@@ -1,18 +1,18 @@
 package io.tidemark.raft;
 
-import io.tidemark.table.stopped.OfflineBootstrap;
-import io.tidemark.table.stopped.BootstrapPlan.Standing;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.TableSummary;
-import io.tidemark.table.snapshot.LoadedSnapshot;
-import io.tidemark.table.snapshot.OffsetSnapshotLoader;
-import io.tidemark.table.snapshot.SnapshotFormatException;
 import io.tidemark.raft.recovery.SingleNodeBootstrap;
 import io.tidemark.raft.recovery.StoppedNode;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.storage.LastTable;
+import io.tidemark.table.TableSummary;
+import io.tidemark.table.snapshot.LoadedSnapshot;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
+import io.tidemark.table.snapshot.SnapshotFormatException;
+import io.tidemark.table.stopped.BootstrapPlan.Standing;
+import io.tidemark.table.stopped.OfflineBootstrap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

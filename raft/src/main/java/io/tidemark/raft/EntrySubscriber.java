@@ -1,8 +1,8 @@
 package io.tidemark.raft;
 
+import io.tidemark.raft.start.Troubles;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.table.TableSummary;
-import io.tidemark.raft.start.Troubles;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 

@@ -1,9 +1,9 @@
 package io.tidemark.raft;
 
-import io.tidemark.table.OffsetTable;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

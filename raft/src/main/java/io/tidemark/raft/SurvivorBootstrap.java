@@ -1,14 +1,14 @@
 package io.tidemark.raft;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.table.stopped.OfflineBootstrap;
-import io.tidemark.table.stopped.BootstrapPlan.Standing;
 import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.RollCall.Present;
 import io.tidemark.raft.recovery.SingleNodeBootstrap;
 import io.tidemark.raft.recovery.StoppedNode;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.storage.LastTable;
+import io.tidemark.table.stopped.BootstrapPlan.Standing;
+import io.tidemark.table.stopped.OfflineBootstrap;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.tidemark.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.table.OffsetTable;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 

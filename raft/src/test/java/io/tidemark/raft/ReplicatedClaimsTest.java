@@ -2,13 +2,13 @@ package io.tidemark.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.BrokerChanges;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
-import io.tidemark.core.offset.Position;
-import io.tidemark.core.offset.PositionKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.table.TableSummary;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.StoreStatus.Role;
 import io.tidemark.raft.identity.NodeStorage;
@@ -12,6 +11,7 @@ import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.thread.Threads;
+import io.tidemark.table.TableSummary;
 import io.tidemark.testkit.OwnThread;
 import java.nio.file.Path;
 import java.util.ArrayList;

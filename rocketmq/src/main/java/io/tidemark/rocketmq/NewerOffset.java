@@ -30,7 +30,8 @@ final class NewerOffset {
     private final PositionKey key;
     private final StoredOffset stored;
 
-    NewerOffset(ClusterOffsets cluster, OffsetsAtBrokers broker, MessageQueue mq, PositionKey key, StoredOffset stored) {
+    NewerOffset(
+            ClusterOffsets cluster, OffsetsAtBrokers broker, MessageQueue mq, PositionKey key, StoredOffset stored) {
         this.cluster = cluster;
         this.broker = broker;
         this.mq = mq;

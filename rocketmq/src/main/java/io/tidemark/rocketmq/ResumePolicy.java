@@ -275,7 +275,8 @@ final class ResumePolicy {
     }
 
     /** Returns whether an operator chose the offset for this queue, and not for one that was deleted since. */
-    private boolean wasSetAfterFirstMessage(OffsetsAtBrokers broker, MessageQueue mq, Position position, Instant lastMove)
+    private boolean wasSetAfterFirstMessage(
+            OffsetsAtBrokers broker, MessageQueue mq, Position position, Instant lastMove)
             throws TidemarkException, MQClientException {
         Optional<Instant> set = cluster.operatorsMove(position, lastMove);
         return set.isPresent() && broker.firstStoreMillis(mq) <= set.get().toEpochMilli();
@@ -287,7 +288,8 @@ final class ResumePolicy {
         return copy != NONE && copy <= end ? copy : broker.start(mq);
     }
 
-    private ResumePoint withoutStoredOffset(OffsetsAtBrokers broker, MessageQueue mq, long copy) throws MQClientException {
+    private ResumePoint withoutStoredOffset(OffsetsAtBrokers broker, MessageQueue mq, long copy)
+            throws MQClientException {
         if (copy != NONE) {
             return new ResumePoint(withinQueue(broker, mq, copy), Origin.ADOPTED);
         }

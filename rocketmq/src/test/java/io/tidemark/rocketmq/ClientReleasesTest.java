@@ -2,8 +2,8 @@ package io.tidemark.rocketmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqJars;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.tidemark.rocketmq;
 
 import io.tidemark.client.TidemarkClient;
+import io.tidemark.testkit.RocketMqServer;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.testkit.cluster.ScriptLauncher;
-import io.tidemark.testkit.RocketMqServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

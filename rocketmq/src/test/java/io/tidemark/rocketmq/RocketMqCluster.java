@@ -3,9 +3,9 @@ package io.tidemark.rocketmq;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqLauncher;
 import io.tidemark.testkit.RocketMqServer;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.tidemark.rocketmq;
 
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqLauncher;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

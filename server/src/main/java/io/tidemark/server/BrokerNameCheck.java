@@ -1,6 +1,5 @@
 package io.tidemark.server;
 
-import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.OffsetStore;
@@ -8,6 +7,7 @@ import io.tidemark.raft.ReadConsistency;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableListener;
 import io.tidemark.server.settings.SettingsException;
+import io.tidemark.table.FrozenOffsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

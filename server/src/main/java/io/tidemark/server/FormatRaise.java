@@ -1,14 +1,14 @@
 package io.tidemark.server;
 
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.OffsetView;
-import io.tidemark.table.TableSummary;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.TableSummary;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,12 +1,12 @@
 package io.tidemark.server;
 
-import io.tidemark.table.stopped.OfflineBootstrapper;
-import io.tidemark.table.stopped.OfflineBootstrap;
 import io.tidemark.raft.BackupBootstrap;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.SurvivorBootstrap;
 import io.tidemark.server.settings.ServerSettings;
 import io.tidemark.server.settings.SettingsException;
+import io.tidemark.table.stopped.OfflineBootstrap;
+import io.tidemark.table.stopped.OfflineBootstrapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

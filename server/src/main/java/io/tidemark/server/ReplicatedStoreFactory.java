@@ -1,9 +1,9 @@
 package io.tidemark.server;
 
+import io.tidemark.history.store.NodeHistory;
 import io.tidemark.raft.ReplicatedOffsetStore;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.StoreSettings;
-import io.tidemark.history.store.NodeHistory;
 import io.tidemark.raft.identity.NodeStorage;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.DirectoryInUseException;

@@ -1,10 +1,6 @@
 package io.tidemark.server;
 
-import io.tidemark.table.BrokerChanges;
-import io.tidemark.table.BrokerRows;
-import io.tidemark.table.Claim;
-import io.tidemark.table.OffsetView;
-import io.tidemark.table.TableSummary;
+import io.tidemark.history.OffsetHistory;
 import io.tidemark.raft.AdminListener;
 import io.tidemark.raft.AdminRequest;
 import io.tidemark.raft.BootstrapGate;
@@ -28,9 +24,13 @@ import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.TableListener;
 import io.tidemark.raft.Watch;
-import io.tidemark.history.OffsetHistory;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.request.NodeStore;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.Claim;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.TableSummary;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;

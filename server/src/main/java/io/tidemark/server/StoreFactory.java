@@ -1,10 +1,10 @@
 package io.tidemark.server;
 
+import io.tidemark.history.OffsetHistory;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.StoreSettings;
-import io.tidemark.history.OffsetHistory;
 import io.tidemark.server.request.NodeStore;
 import io.tidemark.server.settings.ServerSettings;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.tidemark.server;
 
-import io.tidemark.raft.ReadListener;
-import io.tidemark.raft.StoreFailure;
 import io.tidemark.history.AsOf;
 import io.tidemark.history.ExportPart;
-import io.tidemark.history.OffsetHistory;
-import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.HistorySample;
 import io.tidemark.history.HistoryStatus;
 import io.tidemark.history.KnownOffset;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
+import io.tidemark.raft.ReadListener;
+import io.tidemark.raft.StoreFailure;
 import java.util.function.Supplier;
 
 /** Stands in for the history while the node starts, and rejects every read. */

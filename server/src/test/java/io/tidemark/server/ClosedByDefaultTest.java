@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.server.StoreFactory.OpenStore;
 import io.tidemark.testkit.OwnThread;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,8 +2,8 @@ package io.tidemark.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.server.StoreFactory.OpenStore;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.core.access.Permission;
 import io.tidemark.core.tls.TlsFiles;
-import io.tidemark.testkit.wire.CertificateAuthority;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.access.Need;
 import io.tidemark.server.settings.ServerSettings;
 import io.tidemark.server.settings.SettingsException;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

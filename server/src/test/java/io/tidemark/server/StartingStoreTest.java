@@ -2,7 +2,6 @@ package io.tidemark.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.CommitListener;
@@ -17,6 +16,7 @@ import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.TableListener;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.remoting.FakeOffsetStore;
+import io.tidemark.table.FrozenOffsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package io.tidemark.table;
 
 import io.tidemark.core.offset.FormatLevel;
+
 /**
  * A master's write of its broker's positions.
  *

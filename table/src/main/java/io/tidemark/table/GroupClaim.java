@@ -1,6 +1,7 @@
 package io.tidemark.table;
 
 import io.tidemark.core.offset.RowKey;
+
 /**
  * The record of which process owns a consumer group, or a part of it. A commit that carries the claim's token is fenced
  * once another process has replaced the claim.

@@ -1,6 +1,7 @@
 package io.tidemark.table;
 
 import io.tidemark.core.offset.FormatLevel;
+
 /** The offsets of one consumer group for one topic on one broker, in ascending order of queue id. */
 public interface OffsetRow {
 

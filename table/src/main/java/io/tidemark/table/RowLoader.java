@@ -1,10 +1,10 @@
 package io.tidemark.table;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.RowKey;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import org.jspecify.annotations.Nullable;
 
 /** Adds one broker's rows to a table that is being built, from the bytes of their names. Not thread-safe. Internal. */

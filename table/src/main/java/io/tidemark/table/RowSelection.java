@@ -3,6 +3,7 @@ package io.tidemark.table;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.NameRules;
 import io.tidemark.core.offset.RowKey;
+
 /**
  * Selects rows by topic, group or both, on one broker or on all brokers.
  *

@@ -203,7 +203,8 @@ final class TableEditor implements OffsetEditor {
         RowDirectory bookmarked =
                 group.isEmpty() ? rows : rows.share(new RowSelection("", group, RowSelection.ANY_BROKER));
         table.addBookmark(
-                new StoredBookmark(name, group, revision, tableMillis, account, reason, bookmarked.positions()), bookmarked);
+                new StoredBookmark(name, group, revision, tableMillis, account, reason, bookmarked.positions()),
+                bookmarked);
     }
 
     @Override

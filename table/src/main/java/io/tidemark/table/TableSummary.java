@@ -1,6 +1,7 @@
 package io.tidemark.table;
 
 import io.tidemark.core.offset.FormatLevel;
+
 /**
  * A summary of the table's state. Replicas at the same index have equal summaries.
  *

@@ -1,6 +1,7 @@
 package io.tidemark.table;
 
 import io.tidemark.core.offset.RowKey;
+
 /**
  * A position or row of a claimed broker that a request other than the broker's own write has changed.
  *

@@ -1,10 +1,10 @@
 package io.tidemark.table;
 
-import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.RowKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.RowKey;
 import org.junit.jupiter.api.Test;
 
 class FormatLevelTest {

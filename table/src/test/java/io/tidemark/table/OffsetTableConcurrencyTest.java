@@ -1,8 +1,8 @@
 package io.tidemark.table;
 
-import io.tidemark.core.offset.PositionKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.offset.PositionKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,10 +1,10 @@
 package io.tidemark.table;
 
-import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.offset.RowKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import java.lang.management.ManagementFactory;
 import java.util.function.Consumer;
 import javax.management.JMException;

@@ -1,10 +1,10 @@
 package io.tidemark.table;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

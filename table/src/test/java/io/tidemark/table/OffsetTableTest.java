@@ -1,11 +1,11 @@
 package io.tidemark.table;
 
-import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.offset.RowKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.offset.InvalidPositionException;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

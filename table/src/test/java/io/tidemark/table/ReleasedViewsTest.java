@@ -1,8 +1,8 @@
 package io.tidemark.table;
 
-import io.tidemark.core.offset.FormatLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.offset.FormatLevel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

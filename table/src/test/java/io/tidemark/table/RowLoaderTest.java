@@ -1,9 +1,9 @@
 package io.tidemark.table;
 
-import io.tidemark.core.offset.RowKey;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.offset.RowKey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,10 @@
 package io.tidemark.table;
 
-import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.core.offset.PositionKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.offset.InvalidPositionException;
+import io.tidemark.core.offset.PositionKey;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package io.tidemark.table;
 
-import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.PositionKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.PositionKey;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

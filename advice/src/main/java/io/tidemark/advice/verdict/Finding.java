@@ -1,10 +1,10 @@
 package io.tidemark.advice.verdict;
 
+import io.tidemark.advice.spelling.ShellWord;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.advice.spelling.ShellWord;
 
 /** A verdict with its explanation. The factories are the findings that no member can make about itself. */
 record Finding(Verdict verdict, String kind, String cause, String remedy) {

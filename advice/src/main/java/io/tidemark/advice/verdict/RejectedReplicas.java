@@ -1,8 +1,8 @@
 package io.tidemark.advice.verdict;
 
-import io.tidemark.core.protocol.verdict.RejectedClient;
-import io.tidemark.core.protocol.verdict.MemberReport.Peer;
 import io.tidemark.advice.verdict.Verdicts.Heard;
+import io.tidemark.core.protocol.verdict.MemberReport.Peer;
+import io.tidemark.core.protocol.verdict.RejectedClient;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

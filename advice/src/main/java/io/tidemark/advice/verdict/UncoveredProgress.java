@@ -1,8 +1,8 @@
 package io.tidemark.advice.verdict;
 
+import io.tidemark.advice.verdict.Verdicts.Heard;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.advice.verdict.Verdicts.Heard;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,11 +32,19 @@ public final class UncoveredProgress {
     }
 
     private static Uncovered join(Uncovered first, Uncovered next) {
-        return withMembers(first, 
+        return withMembers(
+                first,
                 Stream.concat(first.members().stream(), next.members().stream()).toList());
     }
 
     private static Uncovered withMembers(Uncovered found, List<String> addresses) {
-        return new Uncovered(found.kind(), found.description(), found.remedy(), addresses, found.groups(), found.groupCount(), found.repeats());
+        return new Uncovered(
+                found.kind(),
+                found.description(),
+                found.remedy(),
+                addresses,
+                found.groups(),
+                found.groupCount(),
+                found.repeats());
     }
 }

@@ -1,12 +1,12 @@
 package io.tidemark.advice.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.RejectedClient;
-import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.protocol.verdict.BrokerVerdict.Member;
+import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
 import io.tidemark.core.protocol.verdict.MemberReport.Peer;
+import io.tidemark.core.protocol.verdict.RejectedClient;
+import io.tidemark.core.protocol.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -93,7 +93,11 @@ public final class Verdicts {
 
     /** As above, and explains a missing report with the clients that the node rejects. */
     public static BrokerVerdict of(
-            String broker, @Nullable Claim claim, List<Heard> reports, List<RejectedClient> rejections, boolean settled) {
+            String broker,
+            @Nullable Claim claim,
+            List<Heard> reports,
+            List<RejectedClient> rejections,
+            boolean settled) {
         return new Verdicts(broker, reports, rejections, Finding.NO_CLAIM).combine(claim, settled);
     }
 

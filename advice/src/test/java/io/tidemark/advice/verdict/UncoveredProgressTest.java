@@ -1,19 +1,19 @@
 package io.tidemark.advice.verdict;
 
-import io.tidemark.core.protocol.verdict.BrokerCheck;
-import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.core.protocol.verdict.VerdictListBody;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.tidemark.core.protocol.InvalidFieldException;
-import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
 import io.tidemark.advice.verdict.Verdicts.Heard;
+import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.verdict.BrokerCheck;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
+import io.tidemark.core.protocol.verdict.Uncovered;
+import io.tidemark.core.protocol.verdict.Verdict;
+import io.tidemark.core.protocol.verdict.VerdictListBody;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,8 @@ class UncoveredProgressTest {
 
     @Test
     void aBrokerWithoutExceptionsHasNone() {
-        assertThat(UncoveredProgress.of(List.of(member("m:1", 7), member("s:1", 0)))).isEmpty();
+        assertThat(UncoveredProgress.of(List.of(member("m:1", 7), member("s:1", 0))))
+                .isEmpty();
     }
 
     @Test

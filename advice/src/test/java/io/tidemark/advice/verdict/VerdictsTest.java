@@ -1,18 +1,18 @@
 package io.tidemark.advice.verdict;
 
-import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.core.protocol.verdict.MemberReport;
-import io.tidemark.core.protocol.verdict.RejectedClient;
-import io.tidemark.core.protocol.verdict.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.core.protocol.InvalidFieldException;
-import io.tidemark.core.protocol.verdict.BrokerVerdict.Member;
-import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
-import io.tidemark.core.protocol.verdict.MemberReport.Peer;
 import io.tidemark.advice.verdict.Verdicts.Claim;
 import io.tidemark.advice.verdict.Verdicts.Heard;
+import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.BrokerVerdict.Member;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
+import io.tidemark.core.protocol.verdict.MemberReport.Peer;
+import io.tidemark.core.protocol.verdict.RejectedClient;
+import io.tidemark.core.protocol.verdict.Verdict;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

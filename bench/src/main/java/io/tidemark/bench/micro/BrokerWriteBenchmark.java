@@ -1,15 +1,15 @@
 package io.tidemark.bench.micro;
 
-import io.tidemark.table.command.ClaimBroker;
-import io.tidemark.table.command.Command;
-import io.tidemark.table.command.CommandCodec;
-import io.tidemark.table.command.CommandFormatException;
-import io.tidemark.table.command.WriteBrokerOffsets;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
 import io.tidemark.table.OffsetTable;
+import io.tidemark.table.command.ClaimBroker;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommandFormatException;
+import io.tidemark.table.command.WriteBrokerOffsets;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tidemark.bench.micro;
 
-import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.OffsetTable;
 import java.util.Arrays;
 
 /** A number of positions in rows of eight queues each, numbered from 0. */

@@ -1,7 +1,7 @@
 package io.tidemark.bench.peer;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.Machine;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.tidemark.bench.scale;
 
+import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.testkit.cluster.ScriptLauncher;
-import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -7,12 +7,12 @@ import static java.util.stream.Collectors.joining;
 
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.table.StoredOffsets;
+import io.tidemark.broker.wire.ClusterConnection;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.RejectedOffset;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
-import io.tidemark.broker.wire.ClusterConnection;
 import io.tidemark.broker.wire.Write;
 import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;

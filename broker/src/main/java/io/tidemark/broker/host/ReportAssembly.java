@@ -13,10 +13,10 @@ import io.tidemark.broker.replica.Neighbours;
 import io.tidemark.broker.replica.ReplicaReporter;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.wire.ClusterConnection;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.ReplicaReport;
 import io.tidemark.broker.wire.Texts;
-import io.tidemark.broker.wire.ClusterConnection;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 

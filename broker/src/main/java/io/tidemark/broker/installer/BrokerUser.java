@@ -27,7 +27,8 @@ final class BrokerUser {
     }
 
     /** Chooses the user of a stopped broker, from the best evidence to the weakest. */
-    static BrokerUser infer(InstallArguments request, BrokerConf conf, List<RunningBroker> others) throws IOException, Refusal {
+    static BrokerUser infer(InstallArguments request, BrokerConf conf, List<RunningBroker> others)
+            throws IOException, Refusal {
         Path secret = request.home().secret;
         boolean isSecretAssigned = Files.exists(secret) && owner(secret) != ROOT;
         // The default store and a relative one depend on the user and the directory of the next start.

@@ -24,7 +24,9 @@ final class CatalogReporter {
         Set<String> groups = queues.groups();
         report.catalog(
                 topics,
-                groups == null ? null : groups.stream().filter(CatalogReporter::isName).collect(Collectors.toSet()));
+                groups == null
+                        ? null
+                        : groups.stream().filter(CatalogReporter::isName).collect(Collectors.toSet()));
     }
 
     /** Whether a topic, its number of queues or a group has changed since the last report. */

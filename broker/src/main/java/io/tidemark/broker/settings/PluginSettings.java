@@ -198,7 +198,9 @@ public final class PluginSettings {
     public static @Nullable String explainMissingServers(Properties brokerConf, Properties system) {
         SettingValues values = new SettingValues(brokerConf, system);
         Set<String> names = new TreeSet<>(values.misspelt.keySet());
-        Arrays.stream(PluginSetting.values()).filter(values::isGiven).forEach(setting -> names.add(values.name(setting)));
+        Arrays.stream(PluginSetting.values())
+                .filter(values::isGiven)
+                .forEach(setting -> names.add(values.name(setting)));
         return names.isEmpty()
                 ? null
                 : "tidemarkServers is not set, so the plug-in does nothing, although the settings have "

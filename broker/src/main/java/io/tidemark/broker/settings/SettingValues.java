@@ -44,7 +44,8 @@ final class SettingValues {
             String key = trim(written);
             if (Arrays.stream(PluginSetting.values()).anyMatch(setting -> setting.key.equals(key))) {
                 this.brokerConf.setProperty(key, brokerConf.getProperty(written));
-            } else if (key.toLowerCase(Locale.ROOT).startsWith(PluginSetting.PREFIX) || PluginSetting.resemblesAny(key)) {
+            } else if (key.toLowerCase(Locale.ROOT).startsWith(PluginSetting.PREFIX)
+                    || PluginSetting.resemblesAny(key)) {
                 addMisspelt("", key, brokerConf.getProperty(written));
             }
         }

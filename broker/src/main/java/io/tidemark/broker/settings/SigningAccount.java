@@ -24,15 +24,16 @@ public final class SigningAccount {
             return null;
         }
         if (values.has(PluginSetting.SECRET_KEY) == values.has(PluginSetting.SECRET_KEY_FILE)) {
-            throw new IllegalArgumentException(
-                    values.name(PluginSetting.ACCOUNT) + " needs one secret key; set exactly one of "
-                            + values.name(PluginSetting.SECRET_KEY_FILE) + " and " + values.name(PluginSetting.SECRET_KEY));
+            throw new IllegalArgumentException(values.name(PluginSetting.ACCOUNT)
+                    + " needs one secret key; set exactly one of " + values.name(PluginSetting.SECRET_KEY_FILE)
+                    + " and " + values.name(PluginSetting.SECRET_KEY));
         }
         String name = values.text(PluginSetting.ACCOUNT);
         if (!name.matches("[^\\s#]+")) {
             throw values.invalid(PluginSetting.ACCOUNT, name, "an account's name from the nodes' accounts file");
         }
-        return new SigningAccount(name, values.text(PluginSetting.SECRET_KEY), SettingFile.of(values, PluginSetting.SECRET_KEY_FILE));
+        return new SigningAccount(
+                name, values.text(PluginSetting.SECRET_KEY), SettingFile.of(values, PluginSetting.SECRET_KEY_FILE));
     }
 
     /** Records the key with which a new connection has succeeded. */

@@ -1,8 +1,8 @@
 package io.tidemark.broker.wire;
 
-import io.tidemark.broker.settings.SigningAccount;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.settings.PluginTls;
+import io.tidemark.broker.settings.SigningAccount;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

@@ -1,10 +1,10 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.advice.verdict.Verdicts;
 import io.tidemark.broker.wire.Forecast;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.advice.verdict.Verdicts;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

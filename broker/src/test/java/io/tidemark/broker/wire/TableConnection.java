@@ -1,16 +1,16 @@
 package io.tidemark.broker.wire;
 
-import io.tidemark.table.command.AdvanceBrokerOffsets;
-import io.tidemark.table.command.BrokerCommand;
-import io.tidemark.table.command.ClaimBroker;
-import io.tidemark.table.command.Command;
-import io.tidemark.table.command.WriteBrokerOffsets;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.BrokerChanges;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.Claimant;
 import io.tidemark.table.OffsetTable;
-import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.command.AdvanceBrokerOffsets;
+import io.tidemark.table.command.BrokerCommand;
+import io.tidemark.table.command.ClaimBroker;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.WriteBrokerOffsets;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +74,9 @@ public abstract class TableConnection implements Tidemark {
         reach(null);
         var claim = table().read(view -> view.claim(BROKER));
         if (claim == null) {
-            return table().read(view -> view.claimOrRemainder(BROKER)) == null ? MasterClaim.NONE : MasterClaim.FORGOTTEN;
+            return table().read(view -> view.claimOrRemainder(BROKER)) == null
+                    ? MasterClaim.NONE
+                    : MasterClaim.FORGOTTEN;
         }
         return new MasterClaim(
                 claim.token(),

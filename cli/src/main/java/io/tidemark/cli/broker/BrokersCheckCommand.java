@@ -1,5 +1,8 @@
 package io.tidemark.cli.broker;
 
+import io.tidemark.advice.BrokerState;
+import io.tidemark.advice.BrokerSummary;
+import io.tidemark.advice.spelling.NearestName;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.connect.WatchOption;
@@ -16,9 +19,6 @@ import io.tidemark.client.UnavailableException;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.advice.BrokerState;
-import io.tidemark.advice.BrokerSummary;
-import io.tidemark.advice.spelling.NearestName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package io.tidemark.cli.broker;
 
+import io.tidemark.advice.BrokerState;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.CommandFailedException;
@@ -17,7 +18,6 @@ import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.advice.BrokerState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

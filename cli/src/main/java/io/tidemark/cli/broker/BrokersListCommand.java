@@ -1,5 +1,6 @@
 package io.tidemark.cli.broker;
 
+import io.tidemark.advice.SiteReport;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.ExitCode;
@@ -11,7 +12,6 @@ import io.tidemark.client.BrokerNotice;
 import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.advice.SiteReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package io.tidemark.cli.broker;
 
+import io.tidemark.advice.BrokerState;
+import io.tidemark.advice.BrokerSummary;
 import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.advice.BrokerState;
-import io.tidemark.advice.BrokerSummary;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

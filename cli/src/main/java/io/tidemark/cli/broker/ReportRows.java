@@ -1,5 +1,10 @@
 package io.tidemark.cli.broker;
 
+import io.tidemark.advice.BrokerEvent;
+import io.tidemark.advice.BrokerState;
+import io.tidemark.advice.BrokerSummary;
+import io.tidemark.advice.Repeats;
+import io.tidemark.advice.SiteReport;
 import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
@@ -8,11 +13,6 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.FailoverNote;
 import io.tidemark.core.protocol.verdict.Stake;
-import io.tidemark.advice.BrokerEvent;
-import io.tidemark.advice.BrokerState;
-import io.tidemark.advice.BrokerSummary;
-import io.tidemark.advice.Repeats;
-import io.tidemark.advice.SiteReport;
 import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.util.ArrayList;

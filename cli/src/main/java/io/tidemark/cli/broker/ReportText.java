@@ -1,14 +1,14 @@
 package io.tidemark.cli.broker;
 
-import io.tidemark.cli.output.OutputOption;
-import io.tidemark.cli.output.RowPrinter;
-import io.tidemark.cli.output.Terminal;
-import io.tidemark.client.BrokerStatus;
 import io.tidemark.advice.BrokerSummary;
 import io.tidemark.advice.Fix;
 import io.tidemark.advice.Loss;
 import io.tidemark.advice.Repeats;
 import io.tidemark.advice.SiteReport;
+import io.tidemark.cli.output.OutputOption;
+import io.tidemark.cli.output.RowPrinter;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.BrokerStatus;
 import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.tidemark.cli.broker;
 
+import io.tidemark.advice.SiteReport;
+import io.tidemark.advice.Skip;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.advice.SiteReport;
-import io.tidemark.advice.Skip;
 import io.tidemark.core.text.Words;
 import java.util.List;
 

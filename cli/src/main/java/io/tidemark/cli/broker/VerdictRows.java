@@ -1,5 +1,6 @@
 package io.tidemark.cli.broker;
 
+import io.tidemark.advice.Fix;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
@@ -9,7 +10,6 @@ import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.BrokerVerdict.Member;
 import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.advice.Fix;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

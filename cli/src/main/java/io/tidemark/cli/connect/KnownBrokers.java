@@ -1,11 +1,11 @@
 package io.tidemark.cli.connect;
 
+import io.tidemark.advice.spelling.NearestName;
 import io.tidemark.client.GroupFilter;
 import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.advice.spelling.NearestName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

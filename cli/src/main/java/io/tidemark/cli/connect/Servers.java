@@ -1,5 +1,6 @@
 package io.tidemark.cli.connect;
 
+import io.tidemark.advice.spelling.ShellWord;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.exit.FileFailure;
@@ -17,7 +18,6 @@ import io.tidemark.client.TlsOptions;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.advice.spelling.ShellWord;
 import io.tidemark.core.tls.PemException;
 import java.io.IOException;
 import java.time.Duration;

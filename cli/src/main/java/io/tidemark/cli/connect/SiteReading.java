@@ -1,13 +1,13 @@
 package io.tidemark.cli.connect;
 
+import io.tidemark.advice.BrokerEvent;
+import io.tidemark.advice.SiteReport;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
-import io.tidemark.advice.BrokerEvent;
-import io.tidemark.advice.SiteReport;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public record SiteReading(List<BrokerCheck> checks, SiteReport report, List<RejectedClient> rejections) {
     public static SiteReading read(TidemarkClient client, boolean withFailovers) throws TidemarkException {
         byte[] body = client.reportOnBrokers(withFailovers);
-        return new SiteReading(VerdictListBody.decode(body).brokers(), SiteReport.decode(body), RejectedClient.decode(body));
+        return new SiteReading(
+                VerdictListBody.decode(body).brokers(), SiteReport.decode(body), RejectedClient.decode(body));
     }
 
     /** Returns the warning about brokers without the plug-in, if there is one. A failed check must not prevent the command. */

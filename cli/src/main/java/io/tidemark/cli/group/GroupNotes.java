@@ -1,5 +1,6 @@
 package io.tidemark.cli.group;
 
+import io.tidemark.advice.ResetAdvice;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
@@ -10,7 +11,6 @@ import io.tidemark.client.NextStep;
 import io.tidemark.client.PositionLag;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
-import io.tidemark.advice.ResetAdvice;
 import io.tidemark.core.text.Words;
 import java.util.List;
 import java.util.Locale;

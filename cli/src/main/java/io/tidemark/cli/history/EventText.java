@@ -1,5 +1,8 @@
 package io.tidemark.cli.history;
 
+import io.tidemark.advice.BrokerEvent;
+import io.tidemark.advice.BrokerNote;
+import io.tidemark.advice.SkipNote;
 import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.RowPrinter;
@@ -7,9 +10,6 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.advice.BrokerEvent;
-import io.tidemark.advice.BrokerNote;
-import io.tidemark.advice.SkipNote;
 import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.util.ArrayList;

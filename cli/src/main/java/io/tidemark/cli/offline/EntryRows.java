@@ -2,9 +2,9 @@ package io.tidemark.cli.offline;
 
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.RowPrinter;
+import io.tidemark.table.Author;
 import io.tidemark.table.stopped.LoggedEntry;
 import io.tidemark.table.stopped.StoppedLog;
-import io.tidemark.table.Author;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

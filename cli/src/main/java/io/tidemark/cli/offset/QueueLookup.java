@@ -1,5 +1,6 @@
 package io.tidemark.cli.offset;
 
+import io.tidemark.advice.SiteReport;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -18,7 +19,6 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.advice.SiteReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

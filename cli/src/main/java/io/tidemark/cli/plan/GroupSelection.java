@@ -1,5 +1,6 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.advice.spelling.GroupPattern;
 import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -11,7 +12,6 @@ import io.tidemark.client.GroupSummary;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.text.Words;
-import io.tidemark.advice.spelling.GroupPattern;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -94,7 +94,8 @@ public final class GroupSelection {
 
     private Set<String> withoutRunning(TidemarkClient client, List<GroupLag> groups, Terminal terminal)
             throws TidemarkException {
-        Instant since = Instant.ofEpochMilli(SiteReading.read(client, false).report().timeMillis())
+        Instant since = Instant.ofEpochMilli(
+                        SiteReading.read(client, false).report().timeMillis())
                 .minus(idle == null ? RUNNING : idle);
         Map<Boolean, List<String>> byRunning = groups.stream()
                 .collect(Collectors.partitioningBy(

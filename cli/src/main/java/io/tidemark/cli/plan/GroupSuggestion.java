@@ -1,12 +1,12 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.advice.spelling.NearestName;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.GroupSummary;
 import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.advice.spelling.NearestName;
 import java.util.List;
 import java.util.Optional;
 

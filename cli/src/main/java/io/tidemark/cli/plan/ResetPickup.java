@@ -1,5 +1,6 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.advice.ResetAdvice;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
@@ -10,7 +11,6 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.ResetState;
-import io.tidemark.advice.ResetAdvice;
 import io.tidemark.core.text.Words;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.cli.connect.DefaultBroker;
 import io.tidemark.cli.exit.CommandFailedException;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.table.snapshot.OffsetSnapshotWriter;
 import io.tidemark.table.snapshot.SnapshotOrigin;
 import java.io.IOException;

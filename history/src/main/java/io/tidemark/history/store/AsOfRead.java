@@ -1,12 +1,12 @@
 package io.tidemark.history.store;
 
-import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.history.AsOf;
-import io.tidemark.history.OffsetHistory;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.KnownOffset;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

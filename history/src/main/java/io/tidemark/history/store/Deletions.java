@@ -1,7 +1,7 @@
 package io.tidemark.history.store;
 
-import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.FrozenOffsets;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.tidemark.history.store;
 
-import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.history.EventFilter;
-import io.tidemark.history.OffsetHistory;
-import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
+import io.tidemark.table.ChangeKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.tidemark.history.store;
 
-import io.tidemark.table.TableSummary;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.thread.Threads;
+import io.tidemark.table.TableSummary;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,18 +1,18 @@
 package io.tidemark.history.store;
 
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.raft.AppliedEntries;
+import io.tidemark.raft.EntryChanges;
+import io.tidemark.table.Claim;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.GroupClaim;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.TableSummary;
 import io.tidemark.table.command.ClaimBroker;
 import io.tidemark.table.command.ClaimGroup;
 import io.tidemark.table.command.Command;
 import io.tidemark.table.command.NoteBroker;
 import io.tidemark.table.command.ReleaseGroupClaim;
-import io.tidemark.table.Claim;
-import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.GroupClaim;
-import io.tidemark.table.OffsetTable;
-import io.tidemark.table.TableSummary;
-import io.tidemark.raft.AppliedEntries;
-import io.tidemark.raft.EntryChanges;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;

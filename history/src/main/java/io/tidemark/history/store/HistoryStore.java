@@ -2,8 +2,8 @@ package io.tidemark.history.store;
 
 import io.tidemark.core.codec.ByteReader;
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.table.FrozenOffsets;
 import io.tidemark.raft.EntryChanges;
+import io.tidemark.table.FrozenOffsets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.tidemark.history.store;
 
-import io.tidemark.table.OffsetTable;
 import io.tidemark.history.HistorySettings;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.thread.Threads;
+import io.tidemark.table.OffsetTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

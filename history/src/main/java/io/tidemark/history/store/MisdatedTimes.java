@@ -1,9 +1,9 @@
 package io.tidemark.history.store;
 
-import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.storage.DurableFiles;
+import io.tidemark.table.OffsetTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

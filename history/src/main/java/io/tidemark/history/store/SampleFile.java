@@ -2,9 +2,9 @@ package io.tidemark.history.store;
 
 import io.tidemark.core.codec.ByteReader;
 import io.tidemark.core.codec.ByteWriter;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.OffsetRow;
-import io.tidemark.core.offset.RowKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

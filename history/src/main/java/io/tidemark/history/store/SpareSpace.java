@@ -1,8 +1,8 @@
 package io.tidemark.history.store;
 
-import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.storage.DataDirectory;
+import io.tidemark.table.OffsetTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,13 @@
 package io.tidemark.history.store;
 
+import io.tidemark.advice.BrokerNote;
 import io.tidemark.core.codec.ByteReader;
 import io.tidemark.core.codec.ByteWriter;
+import io.tidemark.history.RecordedEvent;
+import io.tidemark.raft.EntryChanges;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.OffsetView;
 import io.tidemark.table.command.Authored;
 import io.tidemark.table.command.BrokerCommand;
 import io.tidemark.table.command.ClaimBroker;
@@ -11,12 +17,6 @@ import io.tidemark.table.command.Command;
 import io.tidemark.table.command.CreateBookmark;
 import io.tidemark.table.command.DeleteBookmark;
 import io.tidemark.table.command.NoteBroker;
-import io.tidemark.table.Author;
-import io.tidemark.table.ChangeKind;
-import io.tidemark.table.OffsetView;
-import io.tidemark.advice.BrokerNote;
-import io.tidemark.raft.EntryChanges;
-import io.tidemark.history.RecordedEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

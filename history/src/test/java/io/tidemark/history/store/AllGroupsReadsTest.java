@@ -2,21 +2,21 @@ package io.tidemark.history.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.history.AsOf;
+import io.tidemark.history.EventFilter;
+import io.tidemark.history.HistoryPage;
+import io.tidemark.history.HistoryRange;
+import io.tidemark.history.KnownOffset;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.RowSelection;
 import io.tidemark.table.command.Authored;
 import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.table.command.CreateBookmark;
 import io.tidemark.table.command.DeleteOffsets;
-import io.tidemark.table.ChangeKind;
-import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.offset.RowKey;
-import io.tidemark.table.RowSelection;
-import io.tidemark.history.AsOf;
-import io.tidemark.history.EventFilter;
-import io.tidemark.history.OffsetHistory;
-import io.tidemark.history.RecordedEvent;
-import io.tidemark.history.HistoryPage;
-import io.tidemark.history.HistoryRange;
-import io.tidemark.history.KnownOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -171,8 +171,8 @@ class AllGroupsReadsTest extends HistoryFixture {
         AsOf point = AsOf.time(START + MINUTE);
 
         HistoryPage<RecordedEvent> events = node.result((history, listener) -> history.events(range, "", 10, listener));
-        HistoryPage<KnownOffset> offsets =
-                node.result((history, listener) -> history.asOf(OffsetHistory.ALL_GROUPS, "rare", point, "", 10, listener));
+        HistoryPage<KnownOffset> offsets = node.result(
+                (history, listener) -> history.asOf(OffsetHistory.ALL_GROUPS, "rare", point, "", 10, listener));
 
         assertThat(events.items()).isEmpty();
         assertThat(events.next()).isNotEmpty().doesNotContain("hidden");
@@ -199,8 +199,8 @@ class AllGroupsReadsTest extends HistoryFixture {
     }
 
     private static Map<String, Long> pastOffsets(SimulatedNode node, String topic, AsOf point, int max) {
-        HistoryPage<KnownOffset> all = node.all(
-                (history, cursor, listener) -> history.asOf(OffsetHistory.ALL_GROUPS, topic, point, cursor, max, listener));
+        HistoryPage<KnownOffset> all = node.all((history, cursor, listener) ->
+                history.asOf(OffsetHistory.ALL_GROUPS, topic, point, cursor, max, listener));
         assertThat(all.complete()).isTrue();
         return all.items().stream()
                 .collect(Collectors.toMap(known -> known.key().row(), KnownOffset::offset));

@@ -1,17 +1,17 @@
 package io.tidemark.history.store;
 
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.history.AsOf;
+import io.tidemark.history.HistoryPage;
+import io.tidemark.history.HistoryRange;
+import io.tidemark.history.KnownOffset;
+import io.tidemark.history.RecordedEvent;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
 import io.tidemark.table.command.Authored;
 import io.tidemark.table.command.Command;
 import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.table.command.ResetOffsets;
-import io.tidemark.table.Author;
-import io.tidemark.table.ChangeKind;
-import io.tidemark.core.offset.PositionKey;
-import io.tidemark.history.AsOf;
-import io.tidemark.history.RecordedEvent;
-import io.tidemark.history.HistoryPage;
-import io.tidemark.history.HistoryRange;
-import io.tidemark.history.KnownOffset;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,6 +2,17 @@ package io.tidemark.history.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.history.AsOf;
+import io.tidemark.history.HistoryPage;
+import io.tidemark.history.HistoryRange;
+import io.tidemark.history.KnownOffset;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.RowSelection;
 import io.tidemark.table.command.Authored;
 import io.tidemark.table.command.CloneGroup;
 import io.tidemark.table.command.Command;
@@ -9,17 +20,6 @@ import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.table.command.DeleteOffsets;
 import io.tidemark.table.command.ResetOffsets;
 import io.tidemark.table.command.RestoreOffsets;
-import io.tidemark.table.ChangeKind;
-import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.offset.RowKey;
-import io.tidemark.table.RowSelection;
-import io.tidemark.history.AsOf;
-import io.tidemark.history.OffsetHistory;
-import io.tidemark.history.RecordedEvent;
-import io.tidemark.history.HistoryPage;
-import io.tidemark.history.HistoryRange;
-import io.tidemark.history.KnownOffset;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -202,8 +202,8 @@ class HistoryModelTest extends HistoryFixture {
         }
         for (int i = 0; i < 5 && !log.isEmpty(); i++) {
             AsOf point = randomPoint();
-            HistoryPage<KnownOffset> all = node.all(
-                    (history, cursor, listener) -> history.asOf(OffsetHistory.ALL_GROUPS, "", point, cursor, max, listener));
+            HistoryPage<KnownOffset> all = node.all((history, cursor, listener) ->
+                    history.asOf(OffsetHistory.ALL_GROUPS, "", point, cursor, max, listener));
             assertThat(all.items())
                     .as("as of %s, seed %d", point, seed)
                     .isEqualTo(GROUPS.stream()

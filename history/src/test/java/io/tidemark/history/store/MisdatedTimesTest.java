@@ -3,8 +3,8 @@ package io.tidemark.history.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.table.OffsetTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

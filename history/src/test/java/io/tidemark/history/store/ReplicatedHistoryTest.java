@@ -2,21 +2,21 @@ package io.tidemark.history.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.command.ConditionalPosition;
-import io.tidemark.table.Author;
-import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.history.HistoryPage;
+import io.tidemark.history.HistoryRange;
+import io.tidemark.history.HistorySettings;
+import io.tidemark.history.RecordedEvent;
 import io.tidemark.raft.EntrySubscriber;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.RecordingRead;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.ThreeStores;
-import io.tidemark.history.RecordedEvent;
-import io.tidemark.history.HistoryPage;
-import io.tidemark.history.HistoryRange;
-import io.tidemark.history.HistorySettings;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.command.ConditionalPosition;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

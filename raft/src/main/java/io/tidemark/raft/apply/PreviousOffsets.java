@@ -1,9 +1,9 @@
 package io.tidemark.raft.apply;
 
-import io.tidemark.table.BrokerRows;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.EntryChanges;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.OffsetView;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,9 +1,5 @@
 package io.tidemark.raft.forward;
 
-import io.tidemark.table.command.Command;
-import io.tidemark.table.command.CommandCodec;
-import io.tidemark.table.command.CommandFormatException;
-import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.rpc.ForwardReply;
@@ -12,6 +8,10 @@ import io.tidemark.raft.write.OffsetCommitBatcher;
 import io.tidemark.raft.write.PendingChange;
 import io.tidemark.raft.write.PendingCommit;
 import io.tidemark.raft.write.PendingWrite;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommandFormatException;
+import io.tidemark.table.command.CommitOffsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

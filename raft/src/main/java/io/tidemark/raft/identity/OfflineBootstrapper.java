@@ -1,8 +1,6 @@
 package io.tidemark.raft.identity;
 
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.TableSummary;
-import io.tidemark.table.snapshot.SnapshotOrigin;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.StoreStartException;
@@ -12,6 +10,8 @@ import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.LastTable;
 import io.tidemark.raft.storage.NewStorage;
 import io.tidemark.raft.storage.StorageInspection;
+import io.tidemark.table.TableSummary;
+import io.tidemark.table.snapshot.SnapshotOrigin;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;

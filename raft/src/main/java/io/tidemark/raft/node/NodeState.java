@@ -2,13 +2,13 @@ package io.tidemark.raft.node;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.TableSummary;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.cluster.Members;
 import io.tidemark.raft.cluster.PeerDirectory;
 import io.tidemark.raft.rpc.PeerStateReply;
+import io.tidemark.table.TableSummary;
 import java.util.List;
 import java.util.function.Supplier;
 

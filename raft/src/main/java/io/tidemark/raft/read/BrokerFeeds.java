@@ -1,11 +1,11 @@
 package io.tidemark.raft.read;
 
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.raft.BrokerUpdate;
 import io.tidemark.table.BrokerChanges;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.Claim;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.RowKey;
-import io.tidemark.raft.BrokerUpdate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package io.tidemark.raft.read;
 
-import io.tidemark.table.OffsetTable;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.OffsetQuery;
 import io.tidemark.raft.QueryListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableListener;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
 import java.util.List;
 
 /**

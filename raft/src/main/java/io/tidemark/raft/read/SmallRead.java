@@ -1,9 +1,9 @@
 package io.tidemark.raft.read;
 
-import io.tidemark.table.OffsetTable;
-import io.tidemark.table.OffsetView;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,5 @@
 package io.tidemark.raft.read;
 
-import io.tidemark.table.OffsetTable;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.FailureKind;
@@ -9,6 +7,8 @@ import io.tidemark.raft.OffsetQuery;
 import io.tidemark.raft.QueryListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,9 +1,5 @@
 package io.tidemark.raft.read;
 
-import io.tidemark.table.BrokerChanges;
-import io.tidemark.table.OffsetTable;
-import io.tidemark.table.OffsetView;
-import io.tidemark.table.TableSummary;
 import io.tidemark.raft.BrokerUpdate;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.GroupChanges;
@@ -11,6 +7,10 @@ import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.Watch;
 import io.tidemark.raft.thread.Threads;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.TableSummary;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,14 +1,14 @@
 package io.tidemark.raft.recovery;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.table.stopped.OfflineBootstrap;
-import io.tidemark.table.stopped.BootstrapPlan;
-import io.tidemark.table.stopped.BootstrapPlan.Standing;
-import io.tidemark.table.TableSummary;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.storage.LastTable;
+import io.tidemark.table.TableSummary;
+import io.tidemark.table.stopped.BootstrapPlan;
+import io.tidemark.table.stopped.BootstrapPlan.Standing;
+import io.tidemark.table.stopped.OfflineBootstrap;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;

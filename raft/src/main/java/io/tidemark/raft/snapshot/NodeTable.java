@@ -1,14 +1,14 @@
 package io.tidemark.raft.snapshot;
 
 import com.alipay.sofa.jraft.Node;
+import io.tidemark.raft.storage.ConfigurationHistory;
+import io.tidemark.raft.storage.CurrentTable;
+import io.tidemark.raft.storage.TidemarkServiceFactory;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.table.TableSummary;
 import io.tidemark.table.snapshot.OffsetSnapshotWriter;
 import io.tidemark.table.snapshot.SnapshotOrigin;
-import io.tidemark.raft.storage.ConfigurationHistory;
-import io.tidemark.raft.storage.CurrentTable;
-import io.tidemark.raft.storage.TidemarkServiceFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;

@@ -2,6 +2,7 @@ package io.tidemark.raft.storage;
 
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import io.tidemark.table.Author;
 import io.tidemark.table.command.Authored;
 import io.tidemark.table.command.BrokerCommand;
 import io.tidemark.table.command.Command;
@@ -14,7 +15,6 @@ import io.tidemark.table.command.ResetOffsets;
 import io.tidemark.table.command.RestoreOffsets;
 import io.tidemark.table.stopped.LoggedEntry;
 import io.tidemark.table.stopped.StoppedLog.Visitor;
-import io.tidemark.table.Author;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

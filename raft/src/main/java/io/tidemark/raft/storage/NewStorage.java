@@ -5,10 +5,10 @@ import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.snapshot.OffsetSnapshotWriter;
 import io.tidemark.table.snapshot.SnapshotOrigin;
-import io.tidemark.raft.start.DirectoryFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 

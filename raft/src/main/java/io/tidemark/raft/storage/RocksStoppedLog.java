@@ -1,10 +1,10 @@
 package io.tidemark.raft.storage;
 
-import io.tidemark.table.stopped.LoggedEntry;
-import io.tidemark.table.stopped.StoppedLog;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.DirectoryInUseException;
+import io.tidemark.table.stopped.LoggedEntry;
+import io.tidemark.table.stopped.StoppedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

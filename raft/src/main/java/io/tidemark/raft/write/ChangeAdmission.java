@@ -1,5 +1,10 @@
 package io.tidemark.raft.write;
 
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.raft.StoreFailure;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
 import io.tidemark.table.command.BrokerCommand;
 import io.tidemark.table.command.ClaimGroup;
 import io.tidemark.table.command.CloneGroup;
@@ -9,11 +14,6 @@ import io.tidemark.table.command.ConditionalCommit;
 import io.tidemark.table.command.CreateBookmark;
 import io.tidemark.table.command.ResetOffsets;
 import io.tidemark.table.command.RestoreOffsets;
-import io.tidemark.table.BrokerRows;
-import io.tidemark.table.OffsetTable;
-import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.PositionKey;
-import io.tidemark.raft.StoreFailure;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.table.command.Command;
-import io.tidemark.table.command.CommandCodec;
-import io.tidemark.table.command.CommandFormatException;
-import io.tidemark.table.command.CommitOffsets;
-import io.tidemark.table.OffsetTable;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.cluster.Leadership;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommandFormatException;
+import io.tidemark.table.command.CommitOffsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.tidemark.raft.write;
 
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.raft.ChangeListener;
+import io.tidemark.raft.TableChange;
 import io.tidemark.table.command.BrokerCommand;
 import io.tidemark.table.command.ClaimGroup;
 import io.tidemark.table.command.Command;
@@ -8,9 +11,6 @@ import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.table.command.ConditionalCommit;
 import io.tidemark.table.command.ReleaseGroupClaim;
 import io.tidemark.table.command.ReleaseOffsets;
-import io.tidemark.core.offset.PositionKey;
-import io.tidemark.raft.ChangeListener;
-import io.tidemark.raft.TableChange;
 import java.util.stream.Stream;
 
 /**

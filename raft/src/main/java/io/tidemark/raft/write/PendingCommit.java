@@ -1,10 +1,10 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.table.command.CommitOffsets;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.command.CommitOffsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.tidemark.raft.write;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
-import io.tidemark.table.command.Command;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.table.command.Command;
 import java.util.concurrent.ExecutorService;
 
 /**

@@ -1,8 +1,8 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.table.command.Command;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.table.command.Command;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;

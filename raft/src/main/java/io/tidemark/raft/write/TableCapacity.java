@@ -1,9 +1,9 @@
 package io.tidemark.raft.write;
 
-import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.table.OffsetTable;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;

@@ -7,9 +7,9 @@ import static io.tidemark.raft.admin.SickLeaderWatch.RETRY_CHECKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.write.TableCapacity;
 import io.tidemark.raft.write.TableCapacity.Limit;
+import io.tidemark.table.OffsetTable;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

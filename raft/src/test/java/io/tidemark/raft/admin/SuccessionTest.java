@@ -3,10 +3,10 @@ package io.tidemark.raft.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.write.TableCapacity;
 import io.tidemark.raft.write.TableCapacity.Limit;
+import io.tidemark.table.OffsetTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

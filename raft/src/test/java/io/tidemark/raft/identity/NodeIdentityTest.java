@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.start.ForeignClusterException;
 import io.tidemark.raft.start.WrongNodeException;
 import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.LastTable;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.LastTable;
+import io.tidemark.table.OffsetTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package io.tidemark.raft.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.FailureKind;
@@ -11,6 +10,7 @@ import io.tidemark.raft.QueryListener;
 import io.tidemark.raft.ReadConsistency;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
+import io.tidemark.table.OffsetTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -3,14 +3,14 @@ package io.tidemark.raft.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.table.BrokerChanges;
-import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.RecordingRead;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.table.BrokerChanges;
+import io.tidemark.table.Claimant;
+import io.tidemark.table.OffsetTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

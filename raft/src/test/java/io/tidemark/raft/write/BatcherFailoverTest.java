@@ -4,10 +4,10 @@ import static io.tidemark.raft.write.RecordingCommit.position;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.raft.forward.ForwardedOrigin;
 import io.tidemark.raft.forward.ForwardedStream;
 import io.tidemark.raft.rpc.ForwardReply;
+import io.tidemark.table.command.CommitOffsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -4,14 +4,14 @@ import static io.tidemark.raft.write.RecordingCommit.position;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.tidemark.table.command.Command;
-import io.tidemark.table.command.CommitOffsets;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.StoreObserver;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.write.OffsetCommitBatcher.BatchLimits;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommitOffsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

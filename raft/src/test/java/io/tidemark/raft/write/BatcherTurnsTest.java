@@ -4,13 +4,13 @@ import static io.tidemark.raft.write.RecordingCommit.position;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.table.command.CommitOffsets;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.StoreObserver;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.write.OffsetCommitBatcher.BatchLimits;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.command.CommitOffsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,12 +3,12 @@ package io.tidemark.raft.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.table.BrokerRows;
-import io.tidemark.table.BrokerWrite;
-import io.tidemark.table.Claimant;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.BrokerWrite;
+import io.tidemark.table.Claimant;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

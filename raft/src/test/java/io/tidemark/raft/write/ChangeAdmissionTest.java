@@ -2,14 +2,14 @@ package io.tidemark.raft.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.command.ConditionalPosition;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.OffsetTable;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
+import io.tidemark.table.OffsetTable;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.command.ConditionalPosition;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,7 +2,6 @@ package io.tidemark.raft.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.command.ConditionalPosition;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.FailureKind;
@@ -11,6 +10,7 @@ import io.tidemark.raft.TableChange;
 import io.tidemark.raft.forward.CommitForwarder;
 import io.tidemark.raft.rpc.ForwardReply;
 import io.tidemark.raft.rpc.ForwardRequest;
+import io.tidemark.table.command.ConditionalPosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

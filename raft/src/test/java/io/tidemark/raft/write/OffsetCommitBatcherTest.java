@@ -4,12 +4,12 @@ import static io.tidemark.raft.write.RecordingCommit.position;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.table.command.Command;
-import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.core.offset.Position;
 import io.tidemark.raft.CommitListener;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.table.command.Command;
+import io.tidemark.table.command.CommitOffsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

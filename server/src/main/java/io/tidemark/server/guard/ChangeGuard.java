@@ -1,11 +1,7 @@
 package io.tidemark.server.guard;
 
-import io.tidemark.table.ChangeKind;
-import io.tidemark.table.OffsetRow;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -17,6 +13,10 @@ import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import io.tidemark.server.verdict.BrokerMembers;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.OffsetRow;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.RowSelection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -153,7 +153,9 @@ public final class ChangeGuard {
     }
 
     private static void decideAgain(
-            Supplier<Optional<ChangeObjection>> objection, RequestExchange exchange, Consumer<Optional<ChangeObjection>> result) {
+            Supplier<Optional<ChangeObjection>> objection,
+            RequestExchange exchange,
+            Consumer<Optional<ChangeObjection>> result) {
         try {
             result.accept(objection.get());
         } catch (RuntimeException e) {

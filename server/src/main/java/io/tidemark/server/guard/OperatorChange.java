@@ -1,12 +1,12 @@
 package io.tidemark.server.guard;
 
-import io.tidemark.table.ChangeKind;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.OffsetView;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.tidemark.server.guard;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.OffsetRow;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

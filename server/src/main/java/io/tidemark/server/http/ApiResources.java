@@ -1,11 +1,11 @@
 package io.tidemark.server.http;
 
+import io.tidemark.advice.SiteReport;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.verdict.VerdictListBody;
-import io.tidemark.advice.SiteReport;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.server.remoting.LocalRequests;

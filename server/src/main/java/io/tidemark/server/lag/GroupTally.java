@@ -3,7 +3,6 @@ package io.tidemark.server.lag;
 import static io.tidemark.server.lag.PositionStanding.UNKNOWN;
 import static io.tidemark.server.lag.PositionStanding.orNull;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
@@ -11,6 +10,7 @@ import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
+import io.tidemark.table.OffsetRow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.tidemark.server.lag;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.BrokerCatalog;
 import io.tidemark.core.protocol.lag.QueueDetails;
+import io.tidemark.table.OffsetRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

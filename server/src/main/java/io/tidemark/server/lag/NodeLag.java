@@ -1,6 +1,5 @@
 package io.tidemark.server.lag;
 
-import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.lag.QueueReportBody;
@@ -10,6 +9,7 @@ import io.tidemark.raft.ReadConsistency;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableListener;
 import io.tidemark.raft.thread.Threads;
+import io.tidemark.table.FrozenOffsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

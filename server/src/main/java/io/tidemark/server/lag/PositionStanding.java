@@ -23,7 +23,8 @@ public record PositionStanding(
         long stranded) {
     public static final long UNKNOWN = QueueReportBody.NONE;
 
-    PositionStanding(GroupStatus status, long queueStart, long queueEnd, long lag, long lagMillis, long reportAgeMillis) {
+    PositionStanding(
+            GroupStatus status, long queueStart, long queueEnd, long lag, long lagMillis, long reportAgeMillis) {
         this(status, queueStart, queueEnd, lag, lagMillis, reportAgeMillis, null, 0);
     }
 

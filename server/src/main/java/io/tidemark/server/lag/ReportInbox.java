@@ -2,7 +2,6 @@ package io.tidemark.server.lag;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.table.Claim;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.OffsetStore;
@@ -11,6 +10,7 @@ import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.thread.Threads;
 import io.tidemark.server.remoting.RateLimitedLog;
+import io.tidemark.table.Claim;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;

@@ -2,7 +2,6 @@ package io.tidemark.server.lag;
 
 import static io.tidemark.server.lag.PositionStanding.UNKNOWN;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagCause;
@@ -13,6 +12,7 @@ import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import io.tidemark.core.protocol.lag.QueueTurns;
 import io.tidemark.core.protocol.lag.ResetState;
+import io.tidemark.table.OffsetRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -287,7 +287,8 @@ public final class RowLag {
     }
 
     /** Adds the cause to a queue, and corrects the status that its offset alone would give it. */
-    private PositionStanding explained(Queue queue, GroupStatus status, long lag, long lagMillis, boolean resetWaiting) {
+    private PositionStanding explained(
+            Queue queue, GroupStatus status, long lag, long lagMillis, boolean resetWaiting) {
         boolean stuck = status == GroupStatus.STALLED || status == GroupStatus.STOPPED;
         LagCause cause = cause(queue, status, resetWaiting);
         GroupStatus corrected = status;

@@ -1,8 +1,8 @@
 package io.tidemark.server.lag;
 
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.PackedRows;
-import io.tidemark.core.offset.RowKey;
 import java.util.HashMap;
 import java.util.Map;
 

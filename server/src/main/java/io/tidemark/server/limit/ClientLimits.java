@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.util.AttributeKey;
 import io.tidemark.core.access.AccountLimit;
-import io.tidemark.table.BrokerRows;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.OffsetCommit;
@@ -20,6 +19,7 @@ import io.tidemark.server.request.Excess;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestQuota;
 import io.tidemark.server.settings.LimitSettings;
+import io.tidemark.table.BrokerRows;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

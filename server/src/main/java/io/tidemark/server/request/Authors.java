@@ -1,11 +1,11 @@
 package io.tidemark.server.request;
 
-import io.tidemark.table.Author;
-import io.tidemark.table.ChangeKind;
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.server.access.Caller;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
 
 /** Builds the author of a change from its request and the request's sender. */
 public final class Authors {

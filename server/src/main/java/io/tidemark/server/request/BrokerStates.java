@@ -1,8 +1,8 @@
 package io.tidemark.server.request;
 
+import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.table.Claim;
 import io.tidemark.table.StoredNotice;
-import io.tidemark.core.protocol.BrokerListBody.Broker;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.tidemark.server.request;
 
-import io.tidemark.table.BrokerRows;
 import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.OffsetStore;
+import io.tidemark.table.BrokerRows;
 import java.util.BitSet;
 
 /**

@@ -1,7 +1,7 @@
 package io.tidemark.server.request;
 
-import io.tidemark.raft.OffsetStore;
 import io.tidemark.history.OffsetHistory;
+import io.tidemark.raft.OffsetStore;
 
 /** All that a node serves requests from: the replicated table, and its own record of the table's past. */
 public interface NodeStore extends OffsetStore {

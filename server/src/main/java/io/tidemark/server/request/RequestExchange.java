@@ -1,6 +1,5 @@
 package io.tidemark.server.request;
 
-import io.tidemark.table.BrokerRows;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
@@ -10,6 +9,7 @@ import io.tidemark.raft.OffsetCommit;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.Watch;
 import io.tidemark.server.access.Caller;
+import io.tidemark.table.BrokerRows;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.BiConsumer;

@@ -1,8 +1,8 @@
 package io.tidemark.server.request;
 
-import io.tidemark.table.BrokerRows;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.server.access.Caller;
+import io.tidemark.table.BrokerRows;
 
 /** The limits that apply to a request's sender. Each {@code reject} method returns whether it rejected the request. */
 public interface RequestQuota {

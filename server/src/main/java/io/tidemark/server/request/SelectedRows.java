@@ -1,9 +1,9 @@
 package io.tidemark.server.request;
 
 import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.table.RowSelection;
 
 /**
  * Builds the row selection of a request.

@@ -1,12 +1,12 @@
 package io.tidemark.server.scan;
 
-import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.ResponseTooLargeException;
 import io.tidemark.server.request.StoreFailures;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetRow;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,12 +1,12 @@
 package io.tidemark.server.scan;
 
-import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableListener;
 import io.tidemark.server.request.ReadConsistencies;
+import io.tidemark.table.FrozenOffsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;

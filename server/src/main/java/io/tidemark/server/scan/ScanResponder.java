@@ -1,10 +1,10 @@
 package io.tidemark.server.scan;
 
-import io.tidemark.table.FrozenOffsets;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.server.request.RequestExchange;
+import io.tidemark.table.FrozenOffsets;
 
 /**
  * Sends the response to a table scan. The response carries the revision at which the table was read.

@@ -1,10 +1,10 @@
 package io.tidemark.server.settings;
 
 import io.netty.handler.ssl.ClientAuth;
-import io.tidemark.core.protocol.HostPort;
 import io.tidemark.advice.spelling.GroupPattern;
-import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.core.protocol.HostPort;
 import io.tidemark.history.HistorySettings;
+import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.server.lag.MeteredGroups;
 import java.nio.file.Path;
 import java.util.ArrayList;

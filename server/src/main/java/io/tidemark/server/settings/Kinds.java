@@ -1,8 +1,8 @@
 package io.tidemark.server.settings;
 
+import io.tidemark.advice.spelling.GroupPattern;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.HostPort;
-import io.tidemark.advice.spelling.GroupPattern;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.server.lag.LagLimit;
 import io.tidemark.server.lag.MeteredGroups;

@@ -1,7 +1,7 @@
 package io.tidemark.server.settings;
 
-import io.tidemark.raft.StoreSettings;
 import io.tidemark.history.HistorySettings;
+import io.tidemark.raft.StoreSettings;
 import io.tidemark.server.lag.MeteredGroups;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.tidemark.server.settings;
 
-import io.tidemark.core.protocol.HostPort;
 import io.tidemark.advice.spelling.NearestName;
+import io.tidemark.core.protocol.HostPort;
+import io.tidemark.history.HistorySettings;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.BindAddress;
-import io.tidemark.history.HistorySettings;
 import io.tidemark.server.lag.MeteredGroups;
 import io.tidemark.server.settings.SettingsFile.Entry;
 import java.nio.file.Path;

@@ -2,22 +2,22 @@ package io.tidemark.server.verdict;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.advice.BrokerFacts;
+import io.tidemark.advice.verdict.Verdicts;
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.table.Claim;
 import io.tidemark.core.protocol.BodyReader;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.RejectedClient;
-import io.tidemark.advice.verdict.Verdicts;
-import io.tidemark.advice.BrokerFacts;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.server.access.Rejections;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerStates;
+import io.tidemark.table.Claim;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;

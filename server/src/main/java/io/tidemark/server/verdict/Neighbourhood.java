@@ -1,9 +1,9 @@
 package io.tidemark.server.verdict;
 
+import io.tidemark.advice.verdict.Verdicts;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.RejectedClient;
-import io.tidemark.advice.verdict.Verdicts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

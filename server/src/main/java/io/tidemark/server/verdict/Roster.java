@@ -1,12 +1,12 @@
 package io.tidemark.server.verdict;
 
+import io.tidemark.advice.verdict.UncoveredProgress;
+import io.tidemark.advice.verdict.Verdicts;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.advice.verdict.UncoveredProgress;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.RejectedClient;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.advice.verdict.Verdicts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.tidemark.server.verdict;
 
+import io.tidemark.advice.BrokerFacts;
+import io.tidemark.advice.Repeats;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Stake;
-import io.tidemark.advice.BrokerFacts;
-import io.tidemark.advice.Repeats;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

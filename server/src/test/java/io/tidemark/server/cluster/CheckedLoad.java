@@ -2,11 +2,11 @@ package io.tidemark.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.testkit.Checks;
 import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.testkit.load.ClientLoad;
 import io.tidemark.testkit.load.LoadShape;
 import io.tidemark.testkit.load.Observations;
-import io.tidemark.testkit.Checks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.cli.TidemarkMain;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.testkit.OwnThread;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.LocalCluster;
-import io.tidemark.testkit.OwnThread;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

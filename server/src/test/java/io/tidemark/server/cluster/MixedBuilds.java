@@ -2,9 +2,9 @@ package io.tidemark.server.cluster;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.testkit.Release;
 import io.tidemark.testkit.cluster.ScriptLauncher;
 import io.tidemark.testkit.cluster.ServerLauncher;
-import io.tidemark.testkit.Release;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -2,11 +2,11 @@ package io.tidemark.server.cluster;
 
 import static java.util.stream.Collectors.joining;
 
+import io.tidemark.raft.storage.RocksDbLibrary;
+import io.tidemark.server.Main;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.testkit.cluster.ServerLauncher;
-import io.tidemark.raft.storage.RocksDbLibrary;
-import io.tidemark.server.Main;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

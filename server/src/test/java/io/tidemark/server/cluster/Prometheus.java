@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.server.http.HttpTestClient;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.testkit.cluster.JavaProcess;
-import io.tidemark.server.http.HttpTestClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,7 +4,6 @@ import static io.tidemark.server.remoting.BrokerSession.errorOf;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ConditionalCommitBody;
 import io.tidemark.core.protocol.ErrorKind;
@@ -18,6 +17,7 @@ import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.verdict.MemberReports;
+import io.tidemark.table.TableSummary;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.Set;

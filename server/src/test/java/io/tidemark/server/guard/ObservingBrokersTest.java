@@ -4,7 +4,6 @@ import static io.tidemark.server.remoting.BrokerSession.errorOf;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
@@ -14,6 +13,7 @@ import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.routing.ServedRequest;
 import io.tidemark.server.verdict.MemberReports;
+import io.tidemark.table.TableSummary;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
@@ -20,6 +18,8 @@ import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.settings.HttpSettings;
 import io.tidemark.server.settings.ShownSetting;
+import io.tidemark.table.Claimant;
+import io.tidemark.table.TableSummary;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.tidemark.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.TableSummary;
 import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.StoreFigures.Peer;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.StoreStatus.Member;
+import io.tidemark.table.TableSummary;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.tidemark.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.CommitOffsetsBody;
-import io.tidemark.testkit.cluster.Browser;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.settings.HttpSettings;
+import io.tidemark.table.TableSummary;
+import io.tidemark.testkit.cluster.Browser;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;

@@ -4,7 +4,6 @@ import static io.tidemark.core.protocol.lag.QueueReportBody.NONE;
 import static io.tidemark.server.lag.PositionStanding.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
@@ -21,6 +20,7 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.lag.LagSample.Group;
 import io.tidemark.server.remoting.FakeOffsetStore;
+import io.tidemark.table.Claimant;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

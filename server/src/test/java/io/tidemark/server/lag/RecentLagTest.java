@@ -3,10 +3,10 @@ package io.tidemark.server.lag;
 import static io.tidemark.server.lag.PositionStanding.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
+import io.tidemark.table.OffsetRow;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

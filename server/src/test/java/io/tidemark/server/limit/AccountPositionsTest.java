@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.table.RowSelection;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.table.RowSelection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

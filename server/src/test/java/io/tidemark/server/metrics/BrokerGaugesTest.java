@@ -2,12 +2,12 @@ package io.tidemark.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.verdict.BrokerMembers;
+import io.tidemark.table.Claimant;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,7 +2,6 @@ package io.tidemark.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.StoreFigures;
@@ -16,6 +15,7 @@ import io.tidemark.server.http.HttpTestClient;
 import io.tidemark.server.remoting.ClientLimit;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.server.settings.HttpSettings;
+import io.tidemark.table.TableSummary;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.core.tls.TlsFiles;
-import io.tidemark.testkit.wire.CertificateAuthority;
 import io.tidemark.server.settings.TlsSettings;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

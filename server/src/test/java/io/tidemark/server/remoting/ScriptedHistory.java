@@ -1,15 +1,15 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.raft.ReadListener;
 import io.tidemark.history.AsOf;
 import io.tidemark.history.ExportPart;
-import io.tidemark.history.OffsetHistory;
-import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistoryRange;
 import io.tidemark.history.HistorySample;
 import io.tidemark.history.HistoryStatus;
 import io.tidemark.history.KnownOffset;
+import io.tidemark.history.OffsetHistory;
+import io.tidemark.history.RecordedEvent;
+import io.tidemark.raft.ReadListener;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

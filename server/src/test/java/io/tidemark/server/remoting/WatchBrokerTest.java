@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.ClaimResponseHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.PageResponseHeader;
@@ -18,6 +17,7 @@ import io.tidemark.core.protocol.WatchResponseHeader;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.settings.LimitSettings;
 import io.tidemark.server.settings.ListenSettings;
+import io.tidemark.table.RowSelection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

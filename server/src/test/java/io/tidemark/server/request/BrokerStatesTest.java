@@ -2,9 +2,9 @@ package io.tidemark.server.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
-import io.tidemark.core.protocol.BrokerListBody.Broker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,6 @@ package io.tidemark.server.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.MemberReport;
@@ -12,6 +11,7 @@ import io.tidemark.raft.PeerMessages;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.table.Claimant;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

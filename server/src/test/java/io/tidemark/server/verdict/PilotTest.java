@@ -3,16 +3,16 @@ package io.tidemark.server.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.tidemark.table.Claimant;
+import io.tidemark.advice.Repeats;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
 import io.tidemark.core.protocol.verdict.Stake;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.advice.Repeats;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.table.Claimant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

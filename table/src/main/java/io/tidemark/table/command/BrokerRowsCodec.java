@@ -1,9 +1,9 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.table.BrokerRows;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.BrokerRows;
 
 /**
  * {@link BrokerRows} as a part of a command's body.

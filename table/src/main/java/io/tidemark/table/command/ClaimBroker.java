@@ -1,11 +1,11 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
 import io.tidemark.table.OffsetEditor;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.RowKey;
 import org.jspecify.annotations.Nullable;
 
 /**

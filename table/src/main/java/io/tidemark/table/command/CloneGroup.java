@@ -3,8 +3,8 @@ package io.tidemark.table.command;
 import io.tidemark.core.codec.ByteWriter;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.InvalidPositionException.Field;
-import io.tidemark.table.OffsetEditor;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.OffsetEditor;
 import io.tidemark.table.RowSelection;
 
 /**

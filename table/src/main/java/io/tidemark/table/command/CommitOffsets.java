@@ -1,8 +1,8 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.table.OffsetEditor;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.table.OffsetEditor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

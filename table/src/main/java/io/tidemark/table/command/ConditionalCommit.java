@@ -1,12 +1,12 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.table.GroupClaim;
-import io.tidemark.table.OffsetEditor;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.GroupClaim;
+import io.tidemark.table.OffsetEditor;
+import io.tidemark.table.OffsetView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tidemark.table.command;
 
+import io.tidemark.core.offset.Position;
 import io.tidemark.table.Claim;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.Position;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
-import io.tidemark.table.StoredBookmark;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.OffsetEditor;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.StoredBookmark;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.OffsetEditor;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.RowKey;
 import org.jspecify.annotations.Nullable;
 
 /** Removes a broker's claim and unseen changes, and keeps its positions. */

@@ -1,11 +1,11 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.Claim;
 import io.tidemark.table.GroupClaim;
 import io.tidemark.table.OffsetEditor;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.RowKey;
 import org.jspecify.annotations.Nullable;
 
 /** Removes the {@link GroupClaim} that has this token. It succeeds if there is no claim, so it can be repeated. */

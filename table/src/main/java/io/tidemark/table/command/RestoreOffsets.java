@@ -1,10 +1,10 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.Claim;
 import io.tidemark.table.OffsetEditor;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.PositionKey;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;

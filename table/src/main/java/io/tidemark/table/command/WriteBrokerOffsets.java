@@ -1,10 +1,10 @@
 package io.tidemark.table.command;
 
 import io.tidemark.core.codec.ByteWriter;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.Claim;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.table.OffsetEditor;
 import io.tidemark.table.OffsetView;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.tidemark.table.snapshot;
 
-import io.tidemark.table.StoredBookmark;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.OffsetTable;
-import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.StoredBookmark;
 import java.io.IOException;
 import java.util.List;
 

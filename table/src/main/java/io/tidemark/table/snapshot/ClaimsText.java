@@ -1,12 +1,12 @@
 package io.tidemark.table.snapshot;
 
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
 import io.tidemark.table.FrozenClaim;
-import io.tidemark.table.StoredNotice;
 import io.tidemark.table.OffsetTable;
-import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.table.UnseenChange;
 import java.io.IOException;
 import java.util.ArrayList;

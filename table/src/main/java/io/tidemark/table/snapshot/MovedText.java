@@ -1,8 +1,8 @@
 package io.tidemark.table.snapshot;
 
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.OffsetRow;
 import io.tidemark.table.OffsetTable;
-import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.tidemark.table.snapshot;
 
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.FrozenClaim;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.PackedRows;
-import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.TableSummary;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package io.tidemark.table.snapshot;
 
 import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.OffsetTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

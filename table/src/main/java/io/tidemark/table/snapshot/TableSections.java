@@ -1,9 +1,9 @@
 package io.tidemark.table.snapshot;
 
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.OffsetRow;
 import io.tidemark.table.PackedRows;
-import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.TableSummary;
 import java.io.IOException;
 import java.util.ArrayList;

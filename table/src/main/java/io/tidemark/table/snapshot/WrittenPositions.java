@@ -1,9 +1,9 @@
 package io.tidemark.table.snapshot;
 
-import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.FrozenClaim;
 import io.tidemark.table.GroupClaim;
 import io.tidemark.table.OffsetRow;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.TableHash;
 import io.tidemark.table.TableSummary;
 

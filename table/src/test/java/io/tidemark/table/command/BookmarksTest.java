@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.table.Author;
-import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.table.OffsetView;
 import io.tidemark.table.RowSelection;
+import io.tidemark.table.StoredBookmark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

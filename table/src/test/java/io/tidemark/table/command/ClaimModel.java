@@ -1,11 +1,11 @@
 package io.tidemark.table.command;
 
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
 import io.tidemark.table.StoredNotice;
-import io.tidemark.core.offset.PositionKey;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

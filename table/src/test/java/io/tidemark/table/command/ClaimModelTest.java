@@ -2,18 +2,18 @@ package io.tidemark.table.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.command.ClaimModel.Value;
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.StoredNotice;
 import io.tidemark.table.OffsetTable;
-import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.RowSelection;
+import io.tidemark.table.StoredNotice;
+import io.tidemark.table.command.ClaimModel.Value;
 import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import io.tidemark.table.snapshot.OffsetSnapshotWriter;
 import io.tidemark.table.snapshot.SnapshotOrigin;
@@ -123,7 +123,8 @@ class ClaimModelTest {
                 apply(new CloneGroup(index, selection, destination));
             }
             case 9 -> {
-                StoredNotice notice = new StoredNotice(random.nextBoolean() ? "failed" : "other-log", "\"a\\ " + offset, index);
+                StoredNotice notice =
+                        new StoredNotice(random.nextBoolean() ? "failed" : "other-log", "\"a\\ " + offset, index);
                 boolean informational = random.nextBoolean();
                 if (!informational) {
                     model.note(notice);

@@ -3,15 +3,15 @@ package io.tidemark.table.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.BrokerChanges;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.RowSelection;
 import java.util.ArrayList;
 import java.util.BitSet;

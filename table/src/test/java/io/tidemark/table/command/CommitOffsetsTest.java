@@ -3,9 +3,9 @@ package io.tidemark.table.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.PositionKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

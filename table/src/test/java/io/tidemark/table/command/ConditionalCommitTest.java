@@ -8,11 +8,11 @@ import static io.tidemark.table.command.Rejection.Kind.CONDITION_FAILED;
 import static io.tidemark.table.command.Rejection.Kind.FENCED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.GroupClaim;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.Position;
-import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.RowSelection;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,11 +3,11 @@ package io.tidemark.table.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.Author;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.Position;
-import io.tidemark.core.offset.PositionKey;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.tidemark.table.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.table.OffsetTable;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -2,19 +2,19 @@ package io.tidemark.table.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.StoredBookmark;
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.ChangeObserver;
 import io.tidemark.table.Claimant;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.OffsetRow;
 import io.tidemark.table.OffsetTable;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.RowSelection;
+import io.tidemark.table.StoredBookmark;
 import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import io.tidemark.table.snapshot.OffsetSnapshotWriter;
 import io.tidemark.table.snapshot.SnapshotOrigin;
@@ -195,8 +195,9 @@ class ReportedChangesModelTest {
     }
 
     private String bookmarkedGroup(String name) {
-        return table.read(view ->
-                Optional.ofNullable(view.bookmark(name)).map(StoredBookmark::group).orElse(""));
+        return table.read(view -> Optional.ofNullable(view.bookmark(name))
+                .map(StoredBookmark::group)
+                .orElse(""));
     }
 
     private static CommitOffsets commit(SplittableRandom random) {

@@ -4,10 +4,10 @@ import static io.tidemark.table.command.LevelFourTable.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.Claimant;
 import io.tidemark.table.OffsetView;
-import io.tidemark.core.offset.PositionKey;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

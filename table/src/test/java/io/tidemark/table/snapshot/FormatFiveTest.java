@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.table.OffsetTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.table.BrokerRows;
 import io.tidemark.table.BrokerWrite;
 import io.tidemark.table.Claim;
 import io.tidemark.table.Claimant;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.table.OffsetTable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.FrozenClaim;
 import io.tidemark.table.FrozenOffsets;
 import io.tidemark.table.OffsetTable;
-import io.tidemark.core.offset.PositionKey;
 import io.tidemark.table.TableSummary;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.OffsetTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,17 +1,17 @@
 package io.tidemark.table.snapshot;
 
-import io.tidemark.table.BrokerRows;
-import io.tidemark.table.BrokerWrite;
-import io.tidemark.table.Claimant;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.table.FrozenClaim;
-import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.StoredNotice;
-import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.BrokerWrite;
+import io.tidemark.table.Claimant;
+import io.tidemark.table.FrozenClaim;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.table.RowSelection;
+import io.tidemark.table.StoredNotice;
 import io.tidemark.table.TableHash;
 import io.tidemark.table.TableSummary;
 import java.util.ArrayList;

@@ -30,7 +30,12 @@ final class Takeover {
 
     private boolean recorded;
 
-    Takeover(OwnStore store, Notices notices, TakeoverFacts succession, MasterProgress delays, @Nullable Standby standby) {
+    Takeover(
+            OwnStore store,
+            Notices notices,
+            TakeoverFacts succession,
+            MasterProgress delays,
+            @Nullable Standby standby) {
         this.delays = delays;
         this.store = store;
         this.notices = notices;

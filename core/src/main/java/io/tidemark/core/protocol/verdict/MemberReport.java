@@ -128,8 +128,7 @@ public record MemberReport(
         }
         MemberReport marked = with(
                 peers,
-                Stream.concat(Stream.of(PREVIOUS_SECRET), uncovered.stream())
-                        .toList());
+                Stream.concat(Stream.of(PREVIOUS_SECRET), uncovered.stream()).toList());
         return marked.encode().length <= BYTES_MAX ? marked : this;
     }
 

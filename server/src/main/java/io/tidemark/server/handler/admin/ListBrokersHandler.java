@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.admin;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.Consistency;
@@ -11,6 +10,7 @@ import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import io.tidemark.server.verdict.BrokerMembers;
+import io.tidemark.table.OffsetRow;
 
 /** Handles {@code LIST_BROKERS}: returns the state of every broker that has a claim. */
 public final class ListBrokersHandler implements RequestHandler {

@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.table.BrokerRows;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.BrokerRowsBody;
@@ -9,6 +8,7 @@ import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RejectionsBody;
 import io.tidemark.core.protocol.RejectionsBody.Rejection;
 import io.tidemark.server.request.Excess;
+import io.tidemark.table.BrokerRows;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;

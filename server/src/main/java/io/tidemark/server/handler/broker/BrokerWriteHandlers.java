@@ -1,9 +1,5 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.table.Author;
-import io.tidemark.table.BrokerRows;
-import io.tidemark.table.BrokerWrite;
-import io.tidemark.table.ChangeKind;
 import io.tidemark.core.protocol.AdminChangeHeader;
 import io.tidemark.core.protocol.AdvanceBrokerRequestHeader;
 import io.tidemark.core.protocol.AnswerHeader;
@@ -22,6 +18,10 @@ import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.StoreFailures;
 import io.tidemark.server.request.WriteResponder;
+import io.tidemark.table.Author;
+import io.tidemark.table.BrokerRows;
+import io.tidemark.table.BrokerWrite;
+import io.tidemark.table.ChangeKind;
 import java.util.function.Function;
 
 /**

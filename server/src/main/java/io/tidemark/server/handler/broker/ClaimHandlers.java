@@ -1,9 +1,5 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.table.Author;
-import io.tidemark.table.ChangeKind;
-import io.tidemark.table.Claim;
-import io.tidemark.table.Claimant;
 import io.tidemark.core.protocol.ClaimBrokerRequestHeader;
 import io.tidemark.core.protocol.ClaimResponseHeader;
 import io.tidemark.core.protocol.ExtFields;
@@ -23,6 +19,10 @@ import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.WriteResponder;
 import io.tidemark.server.verdict.BrokerMembers;
 import io.tidemark.server.verdict.TakeoverNote;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.Claim;
+import io.tidemark.table.Claimant;
 import java.util.Optional;
 
 /** Handles {@code DESCRIBE_CLAIM}, {@code CLAIM_BROKER} and {@code NOTE_BROKER}. */

@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.BrokerRowsBody;
 import io.tidemark.core.protocol.Consistency;
@@ -19,6 +18,7 @@ import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.table.OffsetRow;
 import java.util.concurrent.Semaphore;
 
 /**

@@ -1,8 +1,8 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.table.BrokerRows;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.BrokerRowsBody;
+import io.tidemark.table.BrokerRows;
 
 /** Encodes rows that were read from the table as the body of a response. */
 final class ResponseRows {

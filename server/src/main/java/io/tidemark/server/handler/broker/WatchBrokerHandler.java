@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.table.BrokerChanges;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.WatchBrokerRequestHeader;
 import io.tidemark.core.protocol.WatchResponseHeader;
@@ -11,6 +10,7 @@ import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.ReadResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
+import io.tidemark.table.BrokerChanges;
 import java.time.Duration;
 
 /** Handles {@code WATCH_BROKER}: returns the changes that a broker has not seen, and waits if there are none. */

@@ -1,10 +1,5 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.table.Author;
-import io.tidemark.table.StoredBookmark;
-import io.tidemark.table.ChangeKind;
-import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BookmarkListBody;
@@ -25,6 +20,11 @@ import io.tidemark.server.request.WireNames;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableLookup;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.StoredBookmark;
 import java.util.List;
 import java.util.Optional;
 

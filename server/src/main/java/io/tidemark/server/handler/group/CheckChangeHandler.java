@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.table.ChangeKind;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
@@ -12,6 +11,7 @@ import io.tidemark.server.request.BatchBounds;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
+import io.tidemark.table.ChangeKind;
 
 /** Handles {@code CHECK_CHANGE}, with which a plan, or a change of several batches, learns of an objection before it changes anything. */
 public final class CheckChangeHandler implements RequestHandler {

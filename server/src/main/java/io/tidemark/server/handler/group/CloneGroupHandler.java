@@ -1,8 +1,6 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.CloneGroupRequestHeader;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
@@ -19,6 +17,8 @@ import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.SelectedRows;
 import io.tidemark.server.request.WireNames;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.RowSelection;
 
 /**
  * Copies one group's positions to another group in one log entry. Handles {@code CLONE_GROUP} and RocketMQ's request

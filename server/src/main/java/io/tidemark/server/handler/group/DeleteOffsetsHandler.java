@@ -1,7 +1,5 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.table.ChangeKind;
-import io.tidemark.table.RowSelection;
 import io.tidemark.core.protocol.DeleteOffsetsRequestHeader;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
@@ -17,6 +15,8 @@ import io.tidemark.server.request.ChangeResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.SelectedRows;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.RowSelection;
 import java.util.Set;
 
 /**

@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.DescribeGroupRequestHeader;
@@ -15,6 +14,7 @@ import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.table.OffsetRow;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;

@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.GroupListBody;
 import io.tidemark.core.protocol.ListGroupsRequestHeader;
@@ -11,6 +10,7 @@ import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.table.OffsetRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.GroupOffsetsBody;
 import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.server.scan.ScanResponder;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetRow;
 
 /** One page of rows that are offered in cursor order. It takes whole rows until it is full. */
 final class OrderedPage implements FrozenOffsets.RowTaker {

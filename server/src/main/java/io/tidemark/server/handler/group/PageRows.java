@@ -1,8 +1,8 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.GroupOffsetsBody;
+import io.tidemark.table.OffsetRow;
 
 /** Adds whole rows to a page of positions, and estimates their encoded size. */
 final class PageRows {

@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -16,6 +15,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.ChangeResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
+import io.tidemark.table.ChangeKind;
 import java.util.List;
 
 /** Handles {@code RESET_OFFSETS}: sets positions for an operator in one log entry, and marks them as held. */

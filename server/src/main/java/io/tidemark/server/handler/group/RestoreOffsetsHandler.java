@@ -1,8 +1,6 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.FieldName;
@@ -21,6 +19,8 @@ import io.tidemark.server.request.ChangeResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.WireNames;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.OffsetView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.tidemark.server.handler.history;
 
-import io.tidemark.table.Author;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.SamplesBody;
-import io.tidemark.history.RecordedEvent;
 import io.tidemark.history.HistoryPage;
 import io.tidemark.history.HistorySample;
 import io.tidemark.history.KnownOffset;
+import io.tidemark.history.RecordedEvent;
+import io.tidemark.table.Author;
 import java.util.List;
 
 /** Converts pages of history to response bodies. */

@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.lag;
 
-import io.tidemark.table.OffsetRow;
+import io.tidemark.advice.GroupAdvice;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
@@ -11,10 +11,9 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagPaging;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
-import io.tidemark.advice.GroupAdvice;
 import io.tidemark.server.lag.GroupTally;
-import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.lag.LagView;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.lag.RowLag;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
@@ -23,6 +22,7 @@ import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.table.OffsetRow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

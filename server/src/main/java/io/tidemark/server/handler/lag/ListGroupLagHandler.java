@@ -1,7 +1,5 @@
 package io.tidemark.server.handler.lag;
 
-import io.tidemark.table.FrozenOffsets;
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
@@ -11,8 +9,8 @@ import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.LagPaging;
 import io.tidemark.core.protocol.lag.ListGroupLagRequestHeader;
 import io.tidemark.server.lag.GroupTally;
-import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.lag.LagView;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.lag.TableTally;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerScope;
@@ -22,6 +20,8 @@ import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.OffsetRow;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

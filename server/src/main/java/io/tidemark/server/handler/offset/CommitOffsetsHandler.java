@@ -1,8 +1,5 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.table.Author;
-import io.tidemark.table.ChangeKind;
-import io.tidemark.table.Claim;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AuthorHeader;
@@ -23,6 +20,9 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.WriteResponder;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.Claim;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,7 +1,5 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.table.command.ConditionalPosition;
-import io.tidemark.table.command.Fence;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ConditionalCommitBody;
@@ -21,6 +19,8 @@ import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.WireNames;
+import io.tidemark.table.command.ConditionalPosition;
+import io.tidemark.table.command.Fence;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

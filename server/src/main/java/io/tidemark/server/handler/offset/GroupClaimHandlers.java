@@ -1,7 +1,5 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.table.ChangeKind;
-import io.tidemark.table.GroupClaim;
 import io.tidemark.core.protocol.ClaimGroupRequestHeader;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.GroupClaimResponseHeader;
@@ -14,6 +12,8 @@ import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.ReadResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.WriteResponder;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.GroupClaim;
 import java.util.Optional;
 
 /** Handles the requests that read, replace and release a group's claim. */

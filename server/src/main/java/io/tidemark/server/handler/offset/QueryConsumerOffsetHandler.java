@@ -1,7 +1,6 @@
 package io.tidemark.server.handler.offset;
 
 import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.Consistency;
@@ -21,6 +20,7 @@ import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.StoreFailures;
 import io.tidemark.server.request.WireNames;
+import io.tidemark.table.OffsetView;
 import java.util.List;
 
 /**

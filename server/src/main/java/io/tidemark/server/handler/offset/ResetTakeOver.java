@@ -1,7 +1,5 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.table.command.ConditionalPosition;
-import io.tidemark.table.OffsetView;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AnswerHeader;
@@ -14,6 +12,8 @@ import io.tidemark.server.request.ReadResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.StoreFailures;
 import io.tidemark.server.request.WriteResponder;
+import io.tidemark.table.OffsetView;
+import io.tidemark.table.command.ConditionalPosition;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,11 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.lag.LagView;
+import io.tidemark.server.lag.NodeLag;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerScope;
 import io.tidemark.server.request.RequestExchange;
@@ -14,6 +13,7 @@ import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.table.OffsetRow;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.server.lag.LagView;
 import io.tidemark.server.lag.RowLag;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.table.OffsetRow;
 import java.util.Map;
 
 /**

@@ -1,16 +1,16 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.table.snapshot.OffsetSnapshotWriter;
-import io.tidemark.table.snapshot.OffsetTableTooLargeException;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.table.OffsetRow;
+import io.tidemark.table.snapshot.OffsetSnapshotWriter;
+import io.tidemark.table.snapshot.OffsetTableTooLargeException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 

@@ -1,9 +1,9 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.server.request.BrokerScope;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
+import io.tidemark.table.OffsetRow;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;

@@ -1,9 +1,6 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.table.Author;
-import io.tidemark.table.ChangeKind;
 import io.tidemark.core.offset.InvalidPositionException;
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
@@ -31,6 +28,9 @@ import io.tidemark.server.request.WireNames;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.OffsetRow;
 import java.util.ArrayList;
 import java.util.List;
 

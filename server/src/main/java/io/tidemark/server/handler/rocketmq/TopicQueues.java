@@ -1,11 +1,11 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.table.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.server.request.BrokerScope;
 import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
+import io.tidemark.table.OffsetRow;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;

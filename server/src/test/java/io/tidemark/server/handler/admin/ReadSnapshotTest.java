@@ -8,10 +8,10 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.SnapshotPartHeader;
-import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.server.remoting.ServedStore;
+import io.tidemark.testkit.wire.RawClient;
 import org.junit.jupiter.api.Test;
 
 /** Request 11016: the table's file, part by part. */

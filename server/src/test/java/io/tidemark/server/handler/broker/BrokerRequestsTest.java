@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.BrokerRowsBody;
 import io.tidemark.core.protocol.ClaimBrokerRequestHeader;
 import io.tidemark.core.protocol.ClaimResponseHeader;
@@ -32,6 +31,7 @@ import io.tidemark.server.remoting.ClientLimit;
 import io.tidemark.server.remoting.ListenException;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.settings.LimitSettings;
+import io.tidemark.table.TableSummary;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

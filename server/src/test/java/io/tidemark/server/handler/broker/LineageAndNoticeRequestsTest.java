@@ -4,10 +4,6 @@ import static io.tidemark.server.remoting.BrokerSession.errorOf;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.table.Author;
-import io.tidemark.table.ChangeKind;
-import io.tidemark.table.Claim;
-import io.tidemark.table.StoredNotice;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
@@ -18,6 +14,10 @@ import io.tidemark.server.access.Caller;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.verdict.Takeovers;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
+import io.tidemark.table.Claim;
+import io.tidemark.table.StoredNotice;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -65,7 +65,9 @@ class LineageAndNoticeRequestsTest {
 
         Claim after = served.store.claims().get(0);
         assertThat(after).usingRecursiveComparison().ignoringFields("notice").isEqualTo(before);
-        assertThat(after.notice()).extracting(StoredNotice::kind, StoredNotice::text).containsExactly("name-clash", text);
+        assertThat(after.notice())
+                .extracting(StoredNotice::kind, StoredNotice::text)
+                .containsExactly("name-clash", text);
         assertThat(served.store.lastAuthor())
                 .extracting(Author::reason)
                 .isEqualTo("name-clash: " + "x".repeat(241) + "...");

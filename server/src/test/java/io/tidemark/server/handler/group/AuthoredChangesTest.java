@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import io.tidemark.table.Author;
-import io.tidemark.table.ChangeKind;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.QueryOffsetsBody;
 import io.tidemark.core.protocol.QueryOffsetsResponseBody;
@@ -17,6 +15,8 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.server.audit.AuditLog;
 import io.tidemark.server.remoting.AccountFixture;
 import io.tidemark.server.remoting.CapturedLog;
+import io.tidemark.table.Author;
+import io.tidemark.table.ChangeKind;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

@@ -10,9 +10,9 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.QueryOffsetsBody;
 import io.tidemark.core.protocol.QueryOffsetsResponseBody;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.testkit.wire.CountedBatch;
 import io.tidemark.server.remoting.RequestFixture;
 import io.tidemark.server.remoting.ServedStore;
+import io.tidemark.testkit.wire.CountedBatch;
 import org.junit.jupiter.api.Test;
 
 /** Our requests that commit and read many positions at once. */

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.lag.QueueReportBody;
-import io.tidemark.testkit.wire.WireRequests;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.MqAdmin;
 import io.tidemark.server.remoting.RequestFixture;
+import io.tidemark.table.TableSummary;
+import io.tidemark.testkit.wire.WireRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

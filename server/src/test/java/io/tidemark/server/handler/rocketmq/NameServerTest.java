@@ -13,7 +13,6 @@ import static io.tidemark.core.protocol.RequestCode.UNREGISTER_CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.FailureKind;
@@ -22,6 +21,7 @@ import io.tidemark.raft.StoreStatus;
 import io.tidemark.server.remoting.RequestFixture;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.table.TableSummary;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

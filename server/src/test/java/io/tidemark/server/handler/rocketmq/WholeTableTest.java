@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.testkit.wire.RawClient;
 import io.tidemark.server.remoting.ServedStore;
+import io.tidemark.testkit.wire.RawClient;
 import org.junit.jupiter.api.Test;
 
 /** Request 43 at its bounds. */

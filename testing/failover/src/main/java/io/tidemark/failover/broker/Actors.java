@@ -2,8 +2,8 @@ package io.tidemark.failover.broker;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.history.broker.Action;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.load.ClientThreads;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.tidemark.failover.broker;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.history.Verdict;
 import io.tidemark.failover.history.broker.Action;
 import io.tidemark.failover.history.broker.Action.Claim;
 import io.tidemark.failover.history.broker.Action.Listing;
@@ -11,6 +9,8 @@ import io.tidemark.failover.history.broker.BrokerOperation.Status;
 import io.tidemark.failover.history.broker.FenceChecker;
 import io.tidemark.failover.history.broker.RealTimeChecker;
 import io.tidemark.failover.history.broker.RivalWritesChecker;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.history.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.tidemark.failover.broker;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.history.Verdict;
 import io.tidemark.failover.history.broker.Action.Change;
 import io.tidemark.failover.history.broker.Action.Clone;
 import io.tidemark.failover.history.broker.Action.Delete;
@@ -17,6 +15,8 @@ import io.tidemark.failover.history.broker.MirrorChecker;
 import io.tidemark.failover.history.broker.RealTimeChecker;
 import io.tidemark.failover.history.broker.UnseenChangesChecker;
 import io.tidemark.failover.history.broker.WatchChecker;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.history.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.tidemark.failover.bug;
 
-import io.tidemark.testkit.cluster.ServerLauncher;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.FaultResult;
 import io.tidemark.failover.run.FaultRun;
 import io.tidemark.failover.run.RunPlan;
+import io.tidemark.testkit.cluster.ServerLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

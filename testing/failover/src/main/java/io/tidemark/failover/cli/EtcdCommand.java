@@ -1,13 +1,13 @@
 package io.tidemark.failover.cli;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.etcd.EtcdInjury;
 import io.tidemark.failover.etcd.EtcdRun;
-import io.tidemark.testkit.Machine;
 import io.tidemark.failover.report.ReportPage;
 import io.tidemark.failover.report.RunResults;
 import io.tidemark.failover.run.FaultResult;
 import io.tidemark.failover.run.RoundResult;
+import io.tidemark.testkit.Machine;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;

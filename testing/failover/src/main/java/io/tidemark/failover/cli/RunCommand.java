@@ -1,9 +1,6 @@
 package io.tidemark.failover.cli;
 
-import io.tidemark.testkit.cluster.ScriptLauncher;
 import io.tidemark.failover.fault.FaultCatalog;
-import io.tidemark.testkit.load.LoadShape;
-import io.tidemark.testkit.Machine;
 import io.tidemark.failover.report.ReportPage;
 import io.tidemark.failover.report.RunResults;
 import io.tidemark.failover.run.Fault;
@@ -11,6 +8,9 @@ import io.tidemark.failover.run.FaultResult;
 import io.tidemark.failover.run.FaultRun;
 import io.tidemark.failover.run.RoundResult;
 import io.tidemark.failover.run.RunPlan;
+import io.tidemark.testkit.Machine;
+import io.tidemark.testkit.cluster.ScriptLauncher;
+import io.tidemark.testkit.load.LoadShape;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

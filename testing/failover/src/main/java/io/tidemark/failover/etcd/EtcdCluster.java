@@ -1,11 +1,11 @@
 package io.tidemark.failover.etcd;
 
-import io.tidemark.testkit.cluster.EtcdNode;
 import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.Cut;
+import io.tidemark.testkit.cluster.EtcdNode;
 import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.testkit.cluster.NodeNetwork;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.tidemark.failover.etcd;
 
-import io.tidemark.testkit.cluster.EtcdNode;
 import io.tidemark.testkit.cluster.Cut;
+import io.tidemark.testkit.cluster.EtcdNode;
 import java.util.Arrays;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.tidemark.failover.etcd;
 
-import io.tidemark.testkit.cluster.EtcdNode;
 import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EtcdNode;
 import io.tidemark.testkit.load.ClientThreads;
 import io.tidemark.testkit.load.LoadShape;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.tidemark.failover.etcd;
 
-import io.tidemark.testkit.cluster.EtcdNode;
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.load.LoadShape;
 import io.tidemark.failover.run.CommitSeries;
 import io.tidemark.failover.run.FaultResult;
-import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.RoundResult;
+import io.tidemark.testkit.Requirement;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EtcdNode;
+import io.tidemark.testkit.load.LoadShape;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

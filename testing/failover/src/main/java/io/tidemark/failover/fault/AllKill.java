@@ -1,11 +1,11 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.Filler;
-import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.GapLimit;
 import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.Filler;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.util.Optional;
 
 /** F3: all nodes die at once, with a million positions to load again. */

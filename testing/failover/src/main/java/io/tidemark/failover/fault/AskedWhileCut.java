@@ -1,8 +1,8 @@
 package io.tidemark.failover.fault;
 
+import io.tidemark.failover.run.Round;
 import io.tidemark.testkit.load.LoyalClients;
 import io.tidemark.testkit.load.LoyalClients.Told;
-import io.tidemark.failover.run.Round;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

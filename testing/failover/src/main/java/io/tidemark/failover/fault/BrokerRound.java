@@ -2,11 +2,11 @@ package io.tidemark.failover.fault;
 
 import io.tidemark.failover.broker.BrokerLoad;
 import io.tidemark.failover.broker.BrokerRecorder;
+import io.tidemark.failover.history.broker.BrokerOperation;
+import io.tidemark.failover.run.Round;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.testkit.history.Verdict;
-import io.tidemark.failover.history.broker.BrokerOperation;
-import io.tidemark.failover.run.Round;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.tidemark.failover.fault;
 
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.util.Optional;
 
 /** The round's ordinary clients, which must be unaffected while other clients misbehave. */

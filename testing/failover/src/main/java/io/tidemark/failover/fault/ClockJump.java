@@ -1,12 +1,12 @@
 package io.tidemark.failover.fault;
 
 import io.tidemark.client.TidemarkConnection;
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.SteeredClock;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
+import io.tidemark.testkit.Requirement;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.SteeredClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

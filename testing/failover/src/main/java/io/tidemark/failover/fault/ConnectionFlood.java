@@ -2,9 +2,9 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.wire.Flood;
 import java.time.Duration;
 import java.util.Optional;

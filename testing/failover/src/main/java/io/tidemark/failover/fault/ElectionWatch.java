@@ -1,8 +1,8 @@
 package io.tidemark.failover.fault;
 
+import io.tidemark.failover.run.Round;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.load.ClientError;
-import io.tidemark.failover.run.Round;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
 package io.tidemark.failover.fault;
 
+import io.tidemark.failover.run.Round;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.disk.FileDamage;
 import io.tidemark.testkit.disk.LogDamage;
-import io.tidemark.failover.run.Round;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

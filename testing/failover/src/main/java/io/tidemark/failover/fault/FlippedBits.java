@@ -2,12 +2,12 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.testkit.cluster.BitFlips;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.NodeLog;
-import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
-import io.tidemark.failover.run.Round;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

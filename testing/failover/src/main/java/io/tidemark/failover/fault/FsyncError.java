@@ -3,13 +3,13 @@ package io.tidemark.failover.fault;
 import static io.tidemark.testkit.cluster.ClusterNode.REPLICATION_FAULT;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Round;
+import io.tidemark.failover.run.Stage;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.disk.LossyDisks;
 import io.tidemark.testkit.disk.SystemCallInjection;
-import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
-import io.tidemark.failover.run.Round;
-import io.tidemark.failover.run.Stage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

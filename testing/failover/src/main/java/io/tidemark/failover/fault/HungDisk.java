@@ -2,11 +2,11 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.disk.SystemCallInjection;
-import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
-import io.tidemark.failover.run.Round;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -7,9 +7,9 @@ import io.tidemark.client.ServerAddress;
 import io.tidemark.client.StepAnswer;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.UnavailableException;
+import io.tidemark.failover.run.Round;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.FreePorts;
-import io.tidemark.failover.run.Round;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -1,14 +1,14 @@
 package io.tidemark.failover.fault;
 
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Round;
+import io.tidemark.failover.run.Stage;
+import io.tidemark.testkit.Machine;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.testkit.cluster.MemberChanges;
 import io.tidemark.testkit.cluster.ReplaceCommand;
-import io.tidemark.testkit.Machine;
-import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
-import io.tidemark.failover.run.Round;
-import io.tidemark.failover.run.Stage;
 import java.util.List;
 
 /** F39: the members have IPv6 addresses, and a follower needs the leader's snapshot. */

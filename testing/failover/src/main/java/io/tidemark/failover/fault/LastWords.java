@@ -1,7 +1,7 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.testkit.load.LoyalClients;
 import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.load.LoyalClients;
 import java.util.List;
 
 /**

@@ -1,14 +1,14 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.table.command.CommandCodec;
-import io.tidemark.table.command.CommitOffsets;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
+import io.tidemark.table.command.CommandCodec;
+import io.tidemark.table.command.CommitOffsets;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.wire.MessageFields;
 import io.tidemark.testkit.wire.RaftPortClient;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.failover.run.Round;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.Filler;
 import io.tidemark.testkit.cluster.LocalCluster;
-import io.tidemark.failover.run.Round;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;

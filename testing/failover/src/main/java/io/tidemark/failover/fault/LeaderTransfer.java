@@ -1,10 +1,10 @@
 package io.tidemark.failover.fault;
 
 import io.tidemark.client.TidemarkConnection;
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.GapLimit;
 import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

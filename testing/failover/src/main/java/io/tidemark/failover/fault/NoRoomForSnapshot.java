@@ -2,14 +2,14 @@ package io.tidemark.failover.fault;
 
 import static io.tidemark.testkit.cluster.ClusterNode.REPLICATION_FAULT;
 
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Round;
+import io.tidemark.failover.run.Stage;
 import io.tidemark.table.snapshot.OffsetSnapshotLoader;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.testkit.disk.SmallDisks;
-import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
-import io.tidemark.failover.run.Round;
-import io.tidemark.failover.run.Stage;
 import java.io.IOException;
 import java.util.List;
 

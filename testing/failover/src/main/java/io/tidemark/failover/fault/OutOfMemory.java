@@ -1,10 +1,10 @@
 package io.tidemark.failover.fault;
 
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Round;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.Filler;
 import io.tidemark.testkit.cluster.LocalCluster;
-import io.tidemark.failover.run.Fault;
-import io.tidemark.failover.run.Round;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.tidemark.failover.fault;
 
+import io.tidemark.failover.run.Round;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.history.OperationKind;
 import io.tidemark.testkit.load.LoyalClients;
-import io.tidemark.failover.run.Round;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.disk.LossyDisks;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
+import io.tidemark.testkit.Requirement;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.disk.LossyDisks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,14 +3,14 @@ package io.tidemark.failover.fault;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Round;
+import io.tidemark.failover.run.Stage;
 import io.tidemark.table.snapshot.OffsetSnapshotLoader;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.ForgedOffsets;
 import io.tidemark.testkit.disk.FileDamage;
-import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
-import io.tidemark.failover.run.Round;
-import io.tidemark.failover.run.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.tidemark.failover.fault;
 
 import io.tidemark.client.ServerAddress;
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
+import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.wire.FrameRelay;
 import io.tidemark.testkit.wire.Mischief;
 import java.util.List;

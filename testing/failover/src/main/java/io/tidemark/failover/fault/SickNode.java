@@ -1,12 +1,12 @@
 package io.tidemark.failover.fault;
 
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Round;
+import io.tidemark.failover.run.Stage;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.Cut;
 import io.tidemark.testkit.disk.SystemCallInjection;
-import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
-import io.tidemark.failover.run.Round;
-import io.tidemark.failover.run.Stage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.tidemark.failover.fault;
 
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.disk.SystemCallInjection;
-import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
-import io.tidemark.failover.run.Round;
 import java.time.Duration;
 import java.util.List;
 

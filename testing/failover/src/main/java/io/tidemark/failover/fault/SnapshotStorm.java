@@ -2,11 +2,11 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.tidemark.failover.fault;
 
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.Requirement;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.Cut;
 import io.tidemark.testkit.load.LoyalClients;
-import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
-import io.tidemark.failover.run.Round;
 import java.util.List;
 
 /**

@@ -2,10 +2,10 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.ForgedOffsets;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.ForgedOffsets;
 import java.nio.file.Path;
 import java.util.List;
 

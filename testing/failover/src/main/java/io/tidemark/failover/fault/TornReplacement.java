@@ -2,13 +2,13 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.table.snapshot.OffsetSnapshotLoader;
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.disk.SystemCallInjection;
 import io.tidemark.failover.run.Fault;
-import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
+import io.tidemark.table.snapshot.OffsetSnapshotLoader;
+import io.tidemark.testkit.Requirement;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.disk.SystemCallInjection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.util.List;
 
 /**

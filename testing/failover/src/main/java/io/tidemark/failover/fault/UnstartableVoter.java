@@ -4,11 +4,11 @@ import io.tidemark.client.OffsetAnswer;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.Consistency;
+import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.ForgedOffsets;
 import io.tidemark.testkit.cluster.ReplaceCommand;
-import io.tidemark.testkit.Machine;
-import io.tidemark.failover.run.Round;
 import java.io.IOException;
 import java.nio.file.Path;
 

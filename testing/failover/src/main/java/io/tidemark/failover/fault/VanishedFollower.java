@@ -1,11 +1,11 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.Cut;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.GapLimit;
-import io.tidemark.testkit.Requirement;
 import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.Requirement;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.Cut;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

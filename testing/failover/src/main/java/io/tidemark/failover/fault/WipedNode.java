@@ -4,10 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.tidemark.table.FrozenOffsets;
 import io.tidemark.fuzz.AllocationBound;
 import io.tidemark.fuzz.GoldenFiles;
 import io.tidemark.fuzz.InputFile;
+import io.tidemark.table.FrozenOffsets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

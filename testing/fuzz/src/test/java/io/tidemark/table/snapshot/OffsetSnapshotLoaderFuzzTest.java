@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.tidemark.table.StoredBookmark;
-import io.tidemark.table.FrozenOffsets;
 import io.tidemark.fuzz.AllocationBound;
 import io.tidemark.fuzz.Checksums;
 import io.tidemark.fuzz.GoldenFiles;
 import io.tidemark.fuzz.InputFile;
+import io.tidemark.table.FrozenOffsets;
+import io.tidemark.table.StoredBookmark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.tidemark.scenarios.chaos;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.LocalCluster;
-import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.fault.VanishedNode;
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
+import io.tidemark.testkit.cluster.Signals;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.tidemark.scenarios.chaos;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.Signals;
-import io.tidemark.testkit.disk.SmallDisks;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.fault.VanishedNode;
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.Signals;
+import io.tidemark.testkit.disk.SmallDisks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,14 +3,14 @@ package io.tidemark.scenarios.chaos;
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 import static java.util.Objects.requireNonNull;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.fault.VanishedNode;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

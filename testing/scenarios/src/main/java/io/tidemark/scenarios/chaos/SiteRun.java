@@ -2,11 +2,11 @@ package io.tidemark.scenarios.chaos;
 
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.VerdictWatch;
 import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalTime;

@@ -1,9 +1,9 @@
 package io.tidemark.scenarios.chaos;
 
-import io.tidemark.testkit.disk.SmallDisks;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.testkit.disk.SmallDisks;
 import java.io.IOException;
 import java.util.Locale;
 

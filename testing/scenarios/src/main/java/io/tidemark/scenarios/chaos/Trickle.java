@@ -2,9 +2,9 @@ package io.tidemark.scenarios.chaos;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.traffic.Producer;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;

@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.cli;
 
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.cost.CostBenchmark;
 import io.tidemark.scenarios.cost.ExampleBenchmark;
 import io.tidemark.scenarios.cost.FixedRateBenchmark;
@@ -9,6 +8,7 @@ import io.tidemark.scenarios.cost.ModerateRateBenchmark;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.tidemark.scenarios.cli;
 
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.duplicates.DuplicateCount;
 import io.tidemark.scenarios.duplicates.DuplicatesTable;
 import io.tidemark.scenarios.duplicates.Failure;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
+import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

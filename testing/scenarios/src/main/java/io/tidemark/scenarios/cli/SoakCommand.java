@@ -1,9 +1,9 @@
 package io.tidemark.scenarios.cli;
 
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
 import io.tidemark.scenarios.soak.Soak;
+import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.tidemark.scenarios.cost;
 
 import static java.util.Objects.requireNonNull;
 
-import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Installation;
@@ -10,6 +9,7 @@ import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;

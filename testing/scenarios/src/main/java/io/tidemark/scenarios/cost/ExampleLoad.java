@@ -1,7 +1,5 @@
 package io.tidemark.scenarios.cost;
 
-import io.tidemark.testkit.cluster.JavaProcess;
-import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -9,6 +7,8 @@ import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Side;
+import io.tidemark.testkit.cluster.JavaProcess;
+import io.tidemark.testkit.cluster.Signals;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

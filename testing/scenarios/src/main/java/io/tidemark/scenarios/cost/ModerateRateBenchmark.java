@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.cost;
 
-import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
@@ -14,6 +13,7 @@ import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

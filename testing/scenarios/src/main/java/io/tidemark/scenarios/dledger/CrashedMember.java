@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.dledger;
 
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.replicated.DLedgerGroup;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -13,6 +12,7 @@ import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

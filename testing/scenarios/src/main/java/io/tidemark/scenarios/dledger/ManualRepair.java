@@ -1,9 +1,6 @@
 package io.tidemark.scenarios.dledger;
 
 import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.EndedProgram;
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.replicated.DLedgerGroup;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -13,6 +10,9 @@ import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.Machine;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

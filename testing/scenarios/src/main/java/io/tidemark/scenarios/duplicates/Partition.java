@@ -3,13 +3,13 @@ package io.tidemark.scenarios.duplicates;
 import static java.util.Objects.requireNonNull;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Remoting;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

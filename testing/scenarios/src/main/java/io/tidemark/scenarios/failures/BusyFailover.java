@@ -5,7 +5,6 @@ import static io.tidemark.scenarios.rocketmq.Distribution.V5_5;
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
-import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -17,6 +16,7 @@ import io.tidemark.scenarios.safety.ElectedPair;
 import io.tidemark.scenarios.safety.Received;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.testkit.cluster.Signals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.tidemark.scenarios.failures;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.safety.ElectedPair;
 import io.tidemark.scenarios.safety.RawGroup;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;

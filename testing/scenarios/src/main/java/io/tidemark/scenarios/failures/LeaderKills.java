@@ -1,7 +1,5 @@
 package io.tidemark.scenarios.failures;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.scenarios.lag.OperatorTools;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
@@ -11,6 +9,8 @@ import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,16 +9,15 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
-import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Build;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.safety.ElectedPair;
 import io.tidemark.scenarios.safety.ElectionScenario;
-import io.tidemark.scenarios.safety.RawGroup;
 import io.tidemark.scenarios.safety.Received;
 import io.tidemark.scenarios.safety.Trial;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package io.tidemark.scenarios.failures;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.scenarios.fault.HangingNames;
 import io.tidemark.scenarios.fault.VanishedNode;
 import io.tidemark.scenarios.replicated.Replication;
@@ -13,6 +11,8 @@ import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.safety.ElectedPair;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -3,12 +3,12 @@ package io.tidemark.scenarios.fault;
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 import static java.util.stream.Collectors.joining;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.NodeNames;
-import io.tidemark.testkit.Requirement;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.rocketmq.MissingToolException;
+import io.tidemark.testkit.Requirement;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.NodeNames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramSocket;

@@ -2,8 +2,8 @@ package io.tidemark.scenarios.fault;
 
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 
-import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.testkit.Listener;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.fault;
 
 import io.tidemark.client.ServerAddress;
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.SilentPort;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;

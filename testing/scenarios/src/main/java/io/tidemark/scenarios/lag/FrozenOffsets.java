@@ -2,7 +2,6 @@ package io.tidemark.scenarios.lag;
 
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
@@ -10,6 +9,7 @@ import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.Tidemark;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.util.Map;
 import java.util.Objects;
 

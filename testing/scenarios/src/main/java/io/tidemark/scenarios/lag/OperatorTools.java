@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.Machine;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;

@@ -3,13 +3,13 @@ package io.tidemark.scenarios.lag;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
 import io.tidemark.core.protocol.lag.GroupStatus;
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Remoting;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.Tidemark;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -6,13 +6,13 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
-import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.safety.Received;
 import io.tidemark.scenarios.safety.SafetyScenario;
 import io.tidemark.scenarios.safety.Trial;
+import io.tidemark.testkit.cluster.Signals;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -6,12 +6,12 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.safety.Directories;
 import io.tidemark.scenarios.safety.Received;
 import io.tidemark.scenarios.safety.SafetyScenario;
 import io.tidemark.scenarios.safety.Trial;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,15 +1,15 @@
 package io.tidemark.scenarios.operations;
 
 import io.tidemark.core.tls.IdentityFiles;
-import io.tidemark.testkit.cluster.EndedProgram;
-import io.tidemark.testkit.Machine;
-import io.tidemark.testkit.wire.CertificateAuthority;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.VerdictWatch;
 import io.tidemark.scenarios.safety.Trial;
+import io.tidemark.testkit.Machine;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.wire.CertificateAuthority;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package io.tidemark.scenarios.playground;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -2,16 +2,16 @@ package io.tidemark.scenarios.playground;
 
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
+import io.tidemark.scenarios.rocketmq.Installation;
+import io.tidemark.scenarios.rocketmq.MissingToolException;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.cluster.Browser;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.cluster.Signals;
-import io.tidemark.testkit.Machine;
-import io.tidemark.scenarios.rocketmq.Installation;
-import io.tidemark.scenarios.rocketmq.MissingToolException;
-import io.tidemark.scenarios.run.Scenario;
-import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

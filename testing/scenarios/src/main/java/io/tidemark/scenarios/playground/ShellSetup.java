@@ -1,10 +1,10 @@
 package io.tidemark.scenarios.playground;
 
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.tidemark.scenarios.progress;
 
-import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.replicated.DLedgerTransfer;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.cluster.Signals;
 import java.util.Set;
 
 /** A DLedger leader rejects its own writes while it tries to hand over. It must not drop the POP retries that fall due meanwhile. */

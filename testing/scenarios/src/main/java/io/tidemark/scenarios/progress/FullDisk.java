@@ -2,8 +2,6 @@ package io.tidemark.scenarios.progress;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.testkit.cluster.FreePorts;
-import io.tidemark.testkit.disk.SmallDisks;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -18,6 +16,8 @@ import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.safety.ElectedPair;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.disk.SmallDisks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,12 +3,12 @@ package io.tidemark.scenarios.progress;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.FailingPopConsumer;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.tidemark.scenarios.progress;
 import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 
 import io.tidemark.client.GroupSummary;
-import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
@@ -19,6 +18,7 @@ import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Workload;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

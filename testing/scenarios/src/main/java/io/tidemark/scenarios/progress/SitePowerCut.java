@@ -2,8 +2,6 @@ package io.tidemark.scenarios.progress;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.testkit.cluster.FreePorts;
-import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.fault.PowerSupply;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.Replication;
@@ -16,6 +14,8 @@ import io.tidemark.scenarios.safety.ElectedPair;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.Signals;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

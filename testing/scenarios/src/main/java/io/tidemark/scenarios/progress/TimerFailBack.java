@@ -2,7 +2,6 @@ package io.tidemark.scenarios.progress;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
@@ -17,6 +16,7 @@ import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Traffic;
 import io.tidemark.scenarios.traffic.Workload;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

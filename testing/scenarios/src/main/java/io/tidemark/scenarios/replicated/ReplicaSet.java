@@ -2,12 +2,12 @@ package io.tidemark.scenarios.replicated;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.tidemark.scenarios.replicated;
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.rocketmq.Remoting;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

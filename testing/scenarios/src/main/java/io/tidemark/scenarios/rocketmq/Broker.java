@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.rocketmq;
 
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqServer;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

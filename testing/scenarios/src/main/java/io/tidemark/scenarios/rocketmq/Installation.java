@@ -1,9 +1,9 @@
 package io.tidemark.scenarios.rocketmq;
 
-import io.tidemark.testkit.cluster.EndedProgram;
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqLauncher;
 import io.tidemark.testkit.RocketMqServer;
+import io.tidemark.testkit.cluster.EndedProgram;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

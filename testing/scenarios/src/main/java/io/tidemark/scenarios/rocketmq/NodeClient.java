@@ -1,9 +1,9 @@
 package io.tidemark.scenarios.rocketmq;
 
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.RocketMqJars;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.run;
 
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.Platform;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

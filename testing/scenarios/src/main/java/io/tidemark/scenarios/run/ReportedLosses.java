@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.run;
 
-import io.tidemark.client.TidemarkException;
 import io.tidemark.advice.Loss;
 import io.tidemark.advice.SiteReport;
+import io.tidemark.client.TidemarkException;
 import java.util.List;
 import java.util.stream.Stream;
 

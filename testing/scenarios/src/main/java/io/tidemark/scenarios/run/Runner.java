@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.run;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.MissingToolException;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

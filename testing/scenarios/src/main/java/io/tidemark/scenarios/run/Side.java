@@ -1,6 +1,5 @@
 package io.tidemark.scenarios.run;
 
-import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
@@ -13,6 +12,7 @@ import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
 import io.tidemark.scenarios.traffic.Workload;
+import io.tidemark.testkit.cluster.ClusterNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.tidemark.scenarios.safety;
 
+import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.testkit.cluster.Signals;
-import io.tidemark.scenarios.rocketmq.Broker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.tidemark.scenarios.safety;
 
-import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.cluster.Signals;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

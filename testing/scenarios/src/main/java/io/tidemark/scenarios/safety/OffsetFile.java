@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.safety;
 
-import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.run.IdleGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;

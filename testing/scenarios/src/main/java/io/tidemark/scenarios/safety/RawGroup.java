@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.safety;
 
-import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.SingleRequest;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;

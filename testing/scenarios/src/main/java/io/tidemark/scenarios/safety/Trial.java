@@ -1,10 +1,10 @@
 package io.tidemark.scenarios.safety;
 
-import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Tidemark;

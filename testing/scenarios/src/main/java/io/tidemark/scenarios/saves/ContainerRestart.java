@@ -4,7 +4,6 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
-import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
@@ -13,6 +12,7 @@ import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.safety.Trial;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.rocketmq.remoting.protocol.RequestCode;

@@ -1,11 +1,11 @@
 package io.tidemark.scenarios.site;
 
-import io.tidemark.testkit.cluster.EndedProgram;
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.rocketmq.MissingToolException;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.Release;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.util.List;
 
 /** Runs every code block of the previous release's {@code docs/get-started.md} against today's package. */

@@ -1,9 +1,9 @@
 package io.tidemark.scenarios.site;
 
-import io.tidemark.testkit.cluster.EndedProgram;
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.ShownOutput;
+import io.tidemark.testkit.Machine;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.site;
 
+import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.EndedProgram;
-import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package io.tidemark.scenarios.site;
 
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
-import io.tidemark.testkit.cluster.FreePorts;
-import io.tidemark.testkit.cluster.InstalledProgram;
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.MissingToolException;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.Machine;
+import io.tidemark.testkit.cluster.FreePorts;
+import io.tidemark.testkit.cluster.InstalledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.site;
 
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.run.ShownOutput;
+import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayDeque;

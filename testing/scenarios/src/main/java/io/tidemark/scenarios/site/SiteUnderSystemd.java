@@ -3,10 +3,10 @@ package io.tidemark.scenarios.site;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 import static io.tidemark.scenarios.site.Hosts.requireText;
 
-import io.tidemark.testkit.cluster.Browser;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.cluster.Browser;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

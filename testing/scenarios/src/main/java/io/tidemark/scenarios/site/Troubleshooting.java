@@ -4,7 +4,6 @@ import static io.tidemark.scenarios.run.Report.requireEqual;
 import static io.tidemark.scenarios.run.Tidemark.awaitValue;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.scenarios.fault.PowerSupply;
 import io.tidemark.scenarios.playground.ShellSetup;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -13,6 +12,7 @@ import io.tidemark.scenarios.rocketmq.PluginWarning;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.StuckConsumer;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

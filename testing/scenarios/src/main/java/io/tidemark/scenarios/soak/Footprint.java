@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.soak;
 
-import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

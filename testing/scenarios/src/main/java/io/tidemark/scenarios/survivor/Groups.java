@@ -1,11 +1,10 @@
 package io.tidemark.scenarios.survivor;
 
-import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Tidemark;
-import io.tidemark.scenarios.safety.RawGroup;
 import io.tidemark.scenarios.survivor.GroupConsumer.Kind;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;

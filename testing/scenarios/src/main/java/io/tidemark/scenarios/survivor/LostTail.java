@@ -4,7 +4,6 @@ import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
 import io.tidemark.client.HistoryQuery;
-import io.tidemark.testkit.cluster.FreePorts;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -21,6 +20,7 @@ import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.survivor.GroupConsumer.Kind;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,18 +1,17 @@
 package io.tidemark.scenarios.survivor;
 
-import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Remoting;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.ReportedLosses;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.safety.ElectedPair;
-import io.tidemark.scenarios.safety.RawGroup;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;

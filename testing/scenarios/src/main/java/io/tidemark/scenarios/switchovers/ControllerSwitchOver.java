@@ -1,8 +1,6 @@
 package io.tidemark.scenarios.switchovers;
 
 import io.tidemark.client.TidemarkException;
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -17,6 +15,8 @@ import io.tidemark.scenarios.traffic.Producer;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
 import io.tidemark.scenarios.traffic.Workload;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.Signals;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

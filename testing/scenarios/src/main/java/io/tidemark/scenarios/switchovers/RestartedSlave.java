@@ -4,15 +4,14 @@ import static io.tidemark.scenarios.run.Report.requireEqual;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 
-import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.safety.Pair;
-import io.tidemark.scenarios.safety.RawGroup;
 import io.tidemark.scenarios.safety.Received;
 import io.tidemark.scenarios.safety.Repeats;
 import io.tidemark.scenarios.safety.SafetyScenario;

@@ -6,18 +6,17 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
-import io.tidemark.scenarios.run.IdleGroup;
-import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.IdleGroup;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.safety.Pair;
-import io.tidemark.scenarios.safety.RawGroup;
 import io.tidemark.scenarios.safety.Received;
 import io.tidemark.scenarios.safety.SafetyScenario;
 import io.tidemark.scenarios.safety.Trial;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.Signals;
 import java.util.List;
 
 /** A master and its slave change roles, stall, or differ in whether they have the plug-in. */

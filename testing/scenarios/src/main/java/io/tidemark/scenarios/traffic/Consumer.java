@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.traffic;
 
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.NodeClient;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,8 +2,8 @@ package io.tidemark.scenarios.traffic;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.testkit.cluster.Signals;
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.testkit.cluster.Signals;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,6 @@ package io.tidemark.scenarios.verdict;
 
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.progress.ProgressScenario;
 import io.tidemark.scenarios.replicated.Intervals;
 import io.tidemark.scenarios.replicated.ReplicaSet;
@@ -15,6 +14,7 @@ import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.run.VerdictWatch;
+import io.tidemark.testkit.Machine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,6 @@ package io.tidemark.scenarios.verdict;
 
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
-import io.tidemark.testkit.cluster.ClusterNode;
-import io.tidemark.testkit.cluster.LocalCluster;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
@@ -14,6 +12,8 @@ import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.run.VerdictWatch;
+import io.tidemark.testkit.cluster.ClusterNode;
+import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

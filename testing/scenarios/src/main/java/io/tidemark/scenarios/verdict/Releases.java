@@ -1,8 +1,6 @@
 package io.tidemark.scenarios.verdict;
 
 import io.tidemark.core.protocol.verdict.Verdict;
-import io.tidemark.testkit.cluster.FreePorts;
-import io.tidemark.testkit.Machine;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
@@ -10,7 +8,9 @@ import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.VerdictWatch;
+import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.RocketMqJars;
+import io.tidemark.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.tidemark.scenarios.verdict;
 
 import io.tidemark.core.protocol.verdict.Uncovered;
-import io.tidemark.testkit.cluster.JavaProcess;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -15,6 +14,7 @@ import io.tidemark.scenarios.traffic.Journal;
 import io.tidemark.scenarios.traffic.LitePullConsumerMain;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.JavaProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.tidemark.testkit.cluster;
 
-import io.tidemark.table.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.table.OffsetTable;
 import io.tidemark.table.snapshot.LoadedSnapshot;
 import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import io.tidemark.table.snapshot.OffsetSnapshotWriter;

@@ -2,8 +2,8 @@ package io.tidemark.testkit.cluster;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.table.TableSummary;
 import io.tidemark.core.protocol.NodeStatusBody;
+import io.tidemark.table.TableSummary;
 import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import java.io.IOException;
 import java.nio.file.Files;

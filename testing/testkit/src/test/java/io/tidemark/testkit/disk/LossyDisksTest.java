@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.testkit.Requirement;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.LocalCluster;
-import io.tidemark.testkit.Requirement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;

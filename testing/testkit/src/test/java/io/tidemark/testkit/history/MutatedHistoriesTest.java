@@ -2,8 +2,8 @@ package io.tidemark.testkit.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testkit.history.Mutations.Mutation;
 import io.tidemark.testkit.TestSeed;
+import io.tidemark.testkit.history.Mutations.Mutation;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Random;

@@ -1,11 +1,11 @@
 package io.tidemark.failover.history.broker;
 
-import io.tidemark.testkit.history.Rule;
-import io.tidemark.testkit.history.Verdict;
 import io.tidemark.failover.history.broker.Action.Claim;
 import io.tidemark.failover.history.broker.Action.Describe;
 import io.tidemark.failover.history.broker.Action.Write;
 import io.tidemark.failover.history.broker.BrokerOperation.Status;
+import io.tidemark.testkit.history.Rule;
+import io.tidemark.testkit.history.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.tidemark.failover.history.broker;
 
+import io.tidemark.failover.history.broker.Action.Listing;
 import io.tidemark.testkit.history.Rule;
 import io.tidemark.testkit.history.Verdict;
-import io.tidemark.failover.history.broker.Action.Listing;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

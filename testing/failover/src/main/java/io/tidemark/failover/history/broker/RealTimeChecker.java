@@ -1,8 +1,8 @@
 package io.tidemark.failover.history.broker;
 
+import io.tidemark.failover.history.broker.Action.Read;
 import io.tidemark.testkit.history.Rule;
 import io.tidemark.testkit.history.Verdict;
-import io.tidemark.failover.history.broker.Action.Read;
 import java.util.List;
 
 /** Checks that revisions agree with real time. The other checkers rely on this when they order by revision. */

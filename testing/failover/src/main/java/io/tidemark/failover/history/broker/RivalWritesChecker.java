@@ -1,9 +1,9 @@
 package io.tidemark.failover.history.broker;
 
-import io.tidemark.testkit.history.Rule;
-import io.tidemark.testkit.history.Verdict;
 import io.tidemark.failover.history.broker.Action.Listing;
 import io.tidemark.failover.history.broker.Action.Write;
+import io.tidemark.testkit.history.Rule;
+import io.tidemark.testkit.history.Verdict;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

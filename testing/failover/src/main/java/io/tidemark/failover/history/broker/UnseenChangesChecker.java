@@ -1,7 +1,5 @@
 package io.tidemark.failover.history.broker;
 
-import io.tidemark.testkit.history.Rule;
-import io.tidemark.testkit.history.Verdict;
 import io.tidemark.failover.history.broker.Action.Change;
 import io.tidemark.failover.history.broker.Action.Clone;
 import io.tidemark.failover.history.broker.Action.Delete;
@@ -10,6 +8,8 @@ import io.tidemark.failover.history.broker.Action.Reset;
 import io.tidemark.failover.history.broker.Action.Watch;
 import io.tidemark.failover.history.broker.Action.Write;
 import io.tidemark.failover.history.broker.BrokerOperation.Status;
+import io.tidemark.testkit.history.Rule;
+import io.tidemark.testkit.history.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.tidemark.failover.history.broker;
 
-import io.tidemark.testkit.history.Rule;
-import io.tidemark.testkit.history.Verdict;
 import io.tidemark.failover.history.broker.Action.Change;
 import io.tidemark.failover.history.broker.Action.Clone;
 import io.tidemark.failover.history.broker.Action.Delete;
 import io.tidemark.failover.history.broker.Action.Reset;
 import io.tidemark.failover.history.broker.Action.Watch;
+import io.tidemark.testkit.history.Rule;
+import io.tidemark.testkit.history.Verdict;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,14 +2,14 @@ package io.tidemark.failover.history.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testkit.history.Rule;
-import io.tidemark.testkit.history.Verdict;
 import io.tidemark.failover.history.broker.Action.Claim;
 import io.tidemark.failover.history.broker.Action.Describe;
 import io.tidemark.failover.history.broker.Action.Listing;
 import io.tidemark.failover.history.broker.Action.Watch;
 import io.tidemark.failover.history.broker.Action.Write;
 import io.tidemark.failover.history.broker.BrokerOperation.Status;
+import io.tidemark.testkit.history.Rule;
+import io.tidemark.testkit.history.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.tidemark.failover.history.broker;
 import static io.tidemark.failover.history.broker.BrokerScript.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.testkit.history.Rule;
 import io.tidemark.failover.history.broker.Action.Claim;
 import io.tidemark.failover.history.broker.Action.Describe;
+import io.tidemark.testkit.history.Rule;
 import org.junit.jupiter.api.Test;
 
 class FenceCheckerTest {

@@ -4,8 +4,8 @@ import static io.tidemark.failover.history.broker.BrokerScript.ROW;
 import static io.tidemark.failover.history.broker.BrokerScript.listing;
 import static io.tidemark.failover.history.broker.BrokerScript.row;
 
-import io.tidemark.testkit.history.Rule;
 import io.tidemark.failover.history.broker.Action.Listing;
+import io.tidemark.testkit.history.Rule;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -6,11 +6,11 @@ import static io.tidemark.failover.history.broker.BrokerScript.row;
 import static io.tidemark.failover.history.broker.BrokerScript.watch;
 import static io.tidemark.failover.history.broker.BrokerScript.write;
 
-import io.tidemark.testkit.history.Rule;
 import io.tidemark.failover.history.broker.Action.Clone;
 import io.tidemark.failover.history.broker.Action.Delete;
 import io.tidemark.failover.history.broker.Action.Reset;
 import io.tidemark.failover.history.broker.Action.Watch;
+import io.tidemark.testkit.history.Rule;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
