@@ -66,6 +66,12 @@
             </testResource>
             <!-- Seed inputs: data written by every released version and by RocketMQ. -->
             <testResource>
+                <directory>../../table/src/test/resources</directory>
+                <includes>
+                    <include>golden/**</include>
+                </includes>
+            </testResource>
+            <testResource>
                 <directory>../../core/src/test/resources</directory>
                 <includes>
                     <include>golden/**</include>

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Export and import, whose files are each other's. */
 class OffsetFilesTest {
 
-    private static final Path GOLDEN = Path.of("../core/src/test/resources/golden");
+    private static final Path GOLDEN = Path.of("../table/src/test/resources/golden");
 
     @AutoClose
     private final TableNode node = new TableNode();

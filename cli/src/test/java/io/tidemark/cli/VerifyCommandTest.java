@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class VerifyCommandTest {
 
-    private static final Path GOLDEN = Path.of("../core/src/test/resources/golden");
+    private static final Path GOLDEN = Path.of("../table/src/test/resources/golden");
 
     @TempDir
     Path directory;

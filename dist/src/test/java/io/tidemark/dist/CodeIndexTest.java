@@ -109,7 +109,7 @@ class CodeIndexTest {
         lists.put("Reset states", codes(ResetState.values(), ResetState::token));
         lists.put("Reset observations", codes(ResetObservation.values(), ResetObservation::token));
         lists.put("Node roles", roles());
-        lists.put("Node warnings", words("report/NodeWarnings"));
+        lists.put("Node warnings", words("core", "text/NodeWarnings"));
         lists.put("History states", codes(HistoryStatus.State.values(), Enum::name));
         lists.put("Request errors", codes(ErrorKind.values(), Enum::name));
         lists.put("Exit codes of a node", nodeExitCodes());
@@ -120,8 +120,8 @@ class CodeIndexTest {
     /** An argument that this cannot resolve counts as a code, so that the test fails instead of missing one. */
     private static Set<String> causes(String plugin) throws IOException {
         Set<String> causes = codes(Risk.values(), Texts::label);
-        causes.addAll(words("protocol/verdict/Finding", "slave"));
-        causes.addAll(words("protocol/verdict/BrokerCheck"));
+        causes.addAll(words("advice", "verdict/Finding", "slave"));
+        causes.addAll(words("core", "protocol/verdict/BrokerCheck"));
         for (String argument : matches("\\.unprotected\\(\\s*([^,]+),", plugin)) {
             String variable = Pattern.quote(argument.replace(".kind", ""));
             causes.add(matches("Uncovered " + variable + " = Gap\\.(\\w+)\\.", plugin).stream()
@@ -134,24 +134,24 @@ class CodeIndexTest {
 
     private static Set<String> exceptions() throws IOException {
         Set<String> exceptions = codes(Gap.values(), Texts::label);
-        exceptions.addAll(words("protocol/verdict/Uncovered"));
-        exceptions.addAll(words("protocol/verdict/Coverage", "transactions"));
-        exceptions.addAll(words("report/Fix", "node", "group"));
+        exceptions.addAll(words("core", "protocol/verdict/Uncovered"));
+        exceptions.addAll(words("advice", "verdict/UncoveredProgress", "transactions"));
+        exceptions.addAll(words("advice", "Fix", "node", "group"));
         return exceptions;
     }
 
     private static Set<String> losses() throws IOException {
-        Set<String> losses = words("report/LossRules");
+        Set<String> losses = words("advice", "LossRules");
         // The rules also name the exceptions with which the full mode does not prevent a loss.
         losses.removeAll(exceptions());
-        losses.addAll(words("report/Loss"));
+        losses.addAll(words("advice", "Loss"));
         return losses;
     }
 
     private static Set<String> events(String plugin) throws IOException {
         Set<String> events = new TreeSet<>(matches("\\b(?:record|history\\.accept)\\(\\s*\"([a-z-]+)\",", plugin));
         events.addAll(matches("String KIND = \"([a-z-]+)\"", plugin));
-        events.addAll(matches("kind\\.equals\\(\"([a-z-]+)\"\\)", source("core", "report/BrokerEvent")));
+        events.addAll(matches("kind\\.equals\\(\"([a-z-]+)\"\\)", source("advice", "BrokerEvent")));
         return events;
     }
 
@@ -171,9 +171,9 @@ class CodeIndexTest {
         return new TreeSet<>(Arrays.stream(constants).map(code).toList());
     }
 
-    /** Returns each string literal in a class of the module core that has the form of a code, except the given ones. */
-    private static Set<String> words(String name, String... notCodes) throws IOException {
-        String withoutComments = source("core", name).replaceAll("(?m)^\\s*(?:/\\*|\\*|//).*", "");
+    /** Returns each string literal in a class that has the form of a code, except the given ones. */
+    private static Set<String> words(String module, String name, String... notCodes) throws IOException {
+        String withoutComments = source(module, name).replaceAll("(?m)^\\s*(?:/\\*|\\*|//).*", "");
         Set<String> words = new TreeSet<>(matches("\"([a-z]+(?:-[a-z]+)*)\"", withoutComments));
         words.removeAll(List.of(notCodes));
         return words;

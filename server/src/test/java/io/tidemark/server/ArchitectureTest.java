@@ -36,11 +36,13 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule coreIsPure = classes()
             .that()
-            .resideInAPackage("io.tidemark.core..")
+            .resideInAnyPackage("io.tidemark.core..", "io.tidemark.table..", "io.tidemark.advice..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "io.tidemark.core..",
+                    "io.tidemark.table..",
+                    "io.tidemark.advice..",
                     "java..",
                     "javax.crypto..",
                     "javax.security..",
@@ -50,7 +52,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule coreStartsNoThreadAndReadsNoClock = noClasses()
             .that()
-            .resideInAPackage("io.tidemark.core..")
+            .resideInAnyPackage("io.tidemark.core..", "io.tidemark.table..", "io.tidemark.advice..")
             .and()
             .doNotHaveSimpleName("SlotHash")
             .should()
@@ -69,10 +71,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlySnapshotsCertificatesAndAccountsTouchFiles = noClasses()
             .that()
-            .resideInAPackage("io.tidemark.core..")
+            .resideInAnyPackage("io.tidemark.core..", "io.tidemark.table..", "io.tidemark.advice..")
             .and()
             .resideOutsideOfPackages(
-                    "io.tidemark.core.snapshot..",
+                    "io.tidemark.table.snapshot..",
                     "io.tidemark.core.tls..",
                     "io.tidemark.core.access..",
                     "io.tidemark.core.file..")
@@ -86,14 +88,12 @@ class ArchitectureTest {
             .resideInAPackage("io.tidemark.core.protocol..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "io.tidemark.core.offset..", "io.tidemark.core.command..", "io.tidemark.core.snapshot..");
+            .resideInAnyPackage("io.tidemark.core.offset..", "io.tidemark.table..");
 
     @ArchTest
     static final ArchRule tableDoesNotKnowTheProtocol = noClasses()
             .that()
-            .resideInAnyPackage(
-                    "io.tidemark.core.offset..", "io.tidemark.core.command..", "io.tidemark.core.snapshot..")
+            .resideInAnyPackage("io.tidemark.core.offset..", "io.tidemark.table..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.tidemark.core.protocol..");
@@ -104,7 +104,15 @@ class ArchitectureTest {
             .resideOutsideOfPackage("io.tidemark.raft..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("com.alipay..", "com.caucho..", "org.rocksdb..");
+            .resideInAnyPackage("com.alipay..", "com.caucho..");
+
+    @ArchTest
+    static final ArchRule onlyRaftAndTheHistoryKnowRocksDb = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.tidemark.raft..", "io.tidemark.history.store")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.rocksdb..");
 
     @ArchTest
     static final ArchRule onlyConnectionsKnowNetty = noClasses()
@@ -128,7 +136,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule raftKnowsNeitherServerNorClient = noClasses()
             .that()
-            .resideInAPackage("io.tidemark.raft..")
+            .resideInAnyPackage("io.tidemark.raft..", "io.tidemark.history..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.tidemark.server..", "io.tidemark.client..", "io.tidemark.core.protocol..");
@@ -179,7 +187,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule raftInternalsDoNotKnowTheirAssembly = noClasses()
             .that()
-            .resideInAPackage("io.tidemark.raft.*..")
+            .resideInAnyPackage("io.tidemark.raft.*..", "io.tidemark.history..")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(RAFT_ENTRY_POINTS);
@@ -206,7 +214,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule threadsAreCreatedInOnePlace = noClasses()
             .that()
-            .resideInAnyPackage("io.tidemark.raft..", "io.tidemark.server..")
+            .resideInAnyPackage("io.tidemark.raft..", "io.tidemark.history..", "io.tidemark.server..")
             .and()
             .resideOutsideOfPackage("io.tidemark.raft.thread")
             .should()
@@ -258,5 +266,5 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule packagesOfCoreHaveNoCycles =
-            slices().matching("io.tidemark.core.(*)..").should().beFreeOfCycles();
+            slices().matching("io.tidemark.[core|table|advice].(*)..").should().beFreeOfCycles();
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Keeps decisions by English text out of the product. Use an exception's type, a code or a field instead. */
 class SentenceMatchingTest {
     private static final List<String> MODULES =
-            List.of("core", "raft", "server", "client", "cli", "rocketmq", "broker");
+            List.of("core", "table", "advice", "raft", "history", "server", "client", "cli", "rocketmq", "broker");
 
     private static final Map<String, String> EXCEPTIONS = Map.of(
             "OlderNotes.java", "the one reader of old sentences in the stored history",

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FormatLevelClusterTest {
     private static final String LEVEL_ONE_BACKUP = Path.of(
-                    "../core/src/test/resources/golden/consumerOffset-tidemark-1.json")
+                    "../table/src/test/resources/golden/consumerOffset-tidemark-1.json")
             .toAbsolutePath()
             .toString();
     private static final PositionKey RESTORED = PositionKey.of("", "TopicTest", "CG_order", 0);

@@ -1,7 +1,4 @@
-/**
- * The commands that change the offset table, and their encoding as Raft log entries. Within Tidemark, uses only
- * {@code core.offset}.
- */
+/** The commands that change the offset table, and their encoding as Raft log entries. */
 @NullMarked
 package io.tidemark.table.command;
 

@@ -1,8 +1,5 @@
-/**
- * Reads and writes {@code consumerOffset.json}, which is both the Raft snapshot and a file that a RocketMQ broker can
- * load. The layout is described in docs/reference/snapshot-format.md. Within Tidemark, uses only
- * {@code core.offset} and {@code core.file}.
- */
+/** Reads and writes {@code consumerOffset.json}, which is both the Raft snapshot and a file that a RocketMQ broker can
+ * load. The layout is described in docs/reference/snapshot-format.md. */
 @NullMarked
 package io.tidemark.table.snapshot;
 

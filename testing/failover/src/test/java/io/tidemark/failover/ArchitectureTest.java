@@ -8,19 +8,23 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** What the module's packages may know of each other and of the other modules. */
-@AnalyzeClasses(packages = "io.tidemark.failover", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = {"io.tidemark.failover", "io.tidemark.testkit"},
+        importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
     /** A saved history is checked without a cluster, a network or a client. */
     @ArchTest
     static final ArchRule historyDependsOnlyOnCore = classes()
             .that()
-            .resideInAPackage("io.tidemark.failover.history..")
+            .resideInAnyPackage("io.tidemark.failover.history..", "io.tidemark.testkit.history..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "io.tidemark.failover.history..",
+                    "io.tidemark.testkit.history..",
                     "io.tidemark.core..",
+                    "io.tidemark.table..",
                     "java..",
                     "com.fasterxml.jackson..",
                     "org.jspecify..");

@@ -1,7 +1,4 @@
-/**
- * Starts RocketMQ's name server and broker as processes. The module's packages under {@code io.tidemark.failover} keep
- * their released names.
- */
+/** What tests of all modules need: RocketMQ's name server and broker as processes, earlier releases, seeds and requirements. */
 @NullMarked
 package io.tidemark.testkit;
 

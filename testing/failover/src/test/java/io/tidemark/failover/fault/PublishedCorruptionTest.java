@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PublishedCorruptionTest {
 
     private static final Path EXAMPLE =
-            Path.of("..", "..", "core", "src", "test", "resources", "golden", "consumerOffset-tidemark-1.json");
+            Path.of("..", "..", "table", "src", "test", "resources", "golden", "consumerOffset-tidemark-1.json");
 
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
 
