@@ -55,7 +55,7 @@ public record BrokerEvent(
         Map<String, BrokerNote> claimNotes = new HashMap<>();
         Map<String, BrokerEvent> failovers = new HashMap<>();
         for (int i = events.size() - 1; i >= 0; i--) {
-            BrokerNote parsed = BrokerNote.parse(events.get(i).reason());
+            BrokerNote parsed = BrokerNote.parseStored(events.get(i).reason());
             BrokerEvent row = of(events.get(i), parsed);
             FailoverNote note = row.failover;
             if (row.kind.equals("claim")) {

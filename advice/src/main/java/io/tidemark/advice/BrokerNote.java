@@ -31,13 +31,18 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
         FACT.matcher(Objects.toString(parts.group(3), ""))
                 .results()
                 .forEach(fact -> facts.put(fact.group(1), fact.group(2)));
-        return OlderNotes.complete(new BrokerNote(Objects.toString(parts.group(1), ""), parts.group(2), facts));
+        return new BrokerNote(Objects.toString(parts.group(1), ""), parts.group(2), facts);
+    }
+
+    /** Parses the reason of an event in the history, which any release may have stored. */
+    static BrokerNote parseStored(String reason) {
+        return OlderNotes.complete(parse(reason));
     }
 
     /** Names an event of a group, in lower case. The plug-in's events have no kinds of their own, so their reasons tell them apart. */
     public static String title(String kind, String reason) {
         if (kind.equals("REWIND")) {
-            return parse(reason).fact("reset").equals("lost") ? "reset lost" : "backward move";
+            return parseStored(reason).fact("reset").equals("lost") ? "reset lost" : "backward move";
         }
         return switch (kind.equals("CLAIM") ? parse(reason).kind() : "") {
             case SkipNote.KIND -> "skipped messages";

@@ -8,9 +8,6 @@ package io.tidemark.core.protocol;
  */
 public record OperationRequestHeader(long revision, String after) {
 
-    /** Part of the remark of a response without an operation, if the node's history does not cover the revision. Clients up to 0.7.0 match it. */
-    public static final String GAP_REMARK = ", and this node's history is incomplete there";
-
     /**
      * Parses the fields.
      *

@@ -202,7 +202,7 @@ public final class HistoryHandlers {
             exchange.fail(
                     ErrorKind.NOT_FOUND,
                     "history has no change at revision=" + header.revision()
-                            + (page.complete() ? "" : OperationRequestHeader.GAP_REMARK)
+                            + (page.complete() ? "" : ", and this node's history is incomplete there")
                             + "; see 'tidemark offsets history' for the recorded changes",
                     AnswerHeader.notFound(revision, false)
                             .toFields()
