@@ -15,8 +15,7 @@ import java.util.function.Consumer;
 /**
  * Creates, reads and deletes named copies of positions, see {@link TidemarkClient#bookmarks}. Thread-safe.
  *
- * <p>The methods block. Where a method takes
- * an optional group, an account that lacks permission for all groups must name one. An invalid group name or reason
+ * <p>The methods block. Where a method takes an optional group, an account that lacks permission for all groups must name one. An invalid group name or reason
  * throws {@link IllegalArgumentException}.
  */
 public final class Bookmarks {

@@ -13,7 +13,11 @@ public final class Releases {
 
     private Releases() {}
 
-    /** @param version such as {@code 1.3.0-SNAPSHOT}; "" for a program that is too old to report one */
+    /**
+     * Returns whether this build runs beside a program of that release.
+     *
+     * @param version such as {@code 1.3.0-SNAPSHOT}; "" for a program that is too old to report one
+     */
     public static boolean isSupported(String version) {
         return Arrays.compare(numbers(version), numbers(OLDEST_SUPPORTED)) >= 0;
     }
