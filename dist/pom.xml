@@ -19,16 +19,6 @@
     </properties>
 
     <dependencies>
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-advice</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-history</artifactId>
-            <scope>test</scope>
-        </dependency>
         <!-- The package separates the command line's dependencies (scope compile) from server-only ones (scope
              provided). Shared dependencies have scope compile. -->
         <dependency>

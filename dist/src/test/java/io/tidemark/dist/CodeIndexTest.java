@@ -124,7 +124,7 @@ class CodeIndexTest {
         causes.addAll(words("core", "protocol/verdict/BrokerCheck"));
         for (String argument : matches("\\.unprotected\\(\\s*([^,]+),", plugin)) {
             String variable = Pattern.quote(argument.replace(".kind", ""));
-            causes.add(matches("Uncovered " + variable + " = Gap\\.(\\w+)\\.", plugin).stream()
+            causes.add(matches("UncoveredKind " + variable + " = Gap\\.(\\w+)\\.", plugin).stream()
                     .map(name -> Texts.label(Gap.valueOf(name)))
                     .findFirst()
                     .orElse(argument.replace("\"", "")));
