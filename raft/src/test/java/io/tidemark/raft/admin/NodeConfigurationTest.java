@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.codahale.metrics.Gauge;
 import io.tidemark.raft.StoreFault;
@@ -17,8 +18,8 @@ import io.tidemark.raft.apply.EntryEffects;
 import io.tidemark.raft.apply.NoSnapshots;
 import io.tidemark.raft.apply.OffsetStateMachine;
 import io.tidemark.raft.cluster.Leadership;
+import io.tidemark.raft.rpc.PlainServers;
 import io.tidemark.raft.rpc.Ports;
-import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.table.OffsetTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,9 +89,9 @@ class NodeConfigurationTest {
     }
 
     private Node start(Endpoint address, NodeOptions options, Leadership leadership) throws Exception {
-        RaftRpc rpc = new RaftRpc(address);
-        closing.add(rpc);
-        rpc.start();
+        RpcServer rpc = PlainServers.on(address);
+        closing.add(rpc::shutdown);
+        assertThat(rpc.init(null)).isTrue();
         Path files = Files.createDirectories(directory.resolve(Integer.toString(address.getPort())));
         options.setEnableMetrics(true);
         // JRaft gives up a new voter that is silent for so long; one that is alone leads at once all the same.

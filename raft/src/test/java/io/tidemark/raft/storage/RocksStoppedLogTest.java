@@ -144,8 +144,10 @@ class RocksStoppedLogTest {
         LogFixture fixture = LogFixture.create(temporary.resolve("n1"));
         VerifiedLogStorage log = fixture.open();
         LogEntry senseless = entry(4, 1);
-        assertThat(log.appendEntries(List.of(commit(1, 1), commit(2, 2), commit(3, 2), senseless, commit(5, 2))))
-                .isEqualTo(5);
+        // The storage checks the order of terms within one call.
+        assertThat(log.appendEntries(List.of(commit(1, 1), commit(2, 2), commit(3, 2))))
+                .isEqualTo(3);
+        assertThat(log.appendEntries(List.of(senseless, commit(5, 2)))).isEqualTo(2);
         log.shutdown();
         fixture.corruptEntry(3);
         try (RocksLog rocks = RocksLog.open(fixture.directory.log(), true)) {

@@ -14,12 +14,13 @@ import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.raft.rpc.PlainServers;
 import io.tidemark.raft.rpc.Ports;
-import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.StartFault;
 import io.tidemark.raft.start.Troubles;
@@ -185,7 +186,7 @@ class TidemarkServiceFactoryTest {
         private final DataDirectory directory;
         private final OffsetTable table = new OffsetTable();
         private final StartFault fault = new StartFault();
-        private final RaftRpc rpc;
+        private final RpcServer rpc;
         private final TidemarkServiceFactory factory;
         private final OffsetSnapshotStore store;
         private final SnapshotPublisher publisher;
@@ -197,13 +198,13 @@ class TidemarkServiceFactoryTest {
         TableNode(int number, DataDirectory directory, PeerId peer) {
             this.number = number;
             this.directory = directory;
-            this.rpc = new RaftRpc(peer.getEndpoint());
+            this.rpc = PlainServers.on(peer.getEndpoint());
             SnapshotBallast ballast = new SnapshotBallast(directory);
             this.factory = new TidemarkServiceFactory(directory, ballast, fault, nanos -> {}, corruption -> {});
             this.store = new OffsetSnapshotStore(
                     SnapshotFixture.ORIGIN, new SnapshotTables(), ballast, factory::recordLogEnd);
             this.publisher = new SnapshotPublisher(directory, new FakeTable(), () -> {}, new Troubles());
-            this.service = new RaftGroupService(GROUP, peer, options, rpc.server(), true);
+            this.service = new RaftGroupService(GROUP, peer, options, rpc, true);
         }
 
         void start(Configuration configuration) throws Exception {
@@ -215,7 +216,7 @@ class TidemarkServiceFactoryTest {
             options.setSnapshotUri(directory.snapshots().toString());
             options.setSnapshotIntervalSecs(0);
             options.setElectionTimeoutMs(2000);
-            rpc.start();
+            assertThat(rpc.init(null)).isTrue();
             service.start(false);
         }
 
@@ -228,7 +229,7 @@ class TidemarkServiceFactoryTest {
                 service.shutdown();
                 service.join();
             }
-            rpc.close();
+            rpc.shutdown();
             store.close();
             publisher.close();
         }
