@@ -3,6 +3,7 @@ package io.tidemark.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.advice.GroupAdvice;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.client.ScriptedNode;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
@@ -11,6 +12,7 @@ import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.ResponseCode;
+import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
@@ -64,7 +66,7 @@ class ResetPickupTest {
     private void reports(IntFunction<Map<String, Object>> queue) {
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> {
             boolean changed = !Long.valueOf(5).equals(node.offset("broker-b", "orders", "billing", 0));
-            return JsonBody.encode(Map.of(
+            byte[] page = JsonBody.encode(Map.of(
                     "summary",
                     BILLING,
                     "positions",
@@ -75,6 +77,7 @@ class ResetPickupTest {
                     "",
                     "queuesWithoutOffset",
                     List.of(queue("", "queueId", 1, "offset", -1))));
+            return GroupAdvice.addTo(GroupLagBody.decode(page), "").encode();
         });
     }
 
