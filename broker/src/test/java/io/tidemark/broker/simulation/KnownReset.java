@@ -54,6 +54,9 @@ final class KnownReset {
     /** Whether a consumer has got the target from a master that had ended by then. */
     boolean wasToldLate;
 
+    /** Whether two consumers have had the queue at the same time since. */
+    boolean wasShared;
+
     boolean isOver;
 
     final ResetStatements statements = new ResetStatements();

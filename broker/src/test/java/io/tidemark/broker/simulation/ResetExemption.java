@@ -20,8 +20,13 @@ enum ResetExemption {
     TWO_READERS,
     /** A consumer has started on a slave before that knew of its master's last write. The slave then has no proof for its progress. */
     UNCONFIRMED_START,
-    /** A job that chooses its offsets has read on a slave exactly up to a skip's target. To the master, that is a jump. */
-    SLAVE_READS_TO_TARGET,
+    /** A job that chooses its offsets has read exactly up to a skip's target on a slave or another connection. That looks like a jump. */
+    UNSEEN_READS_TO_TARGET,
+    /**
+     * Two consumers have read a queue at once, and one has overwritten the other's offset, as on a stock broker. Only an actual violation is
+     * counted, and {@link ResetSimulationTest} limits the count.
+     */
+    SHARED_QUEUE,
     /** Two masters have followed each other before either had copied the reset's offsets. The second says so in a notice. */
     DIVERGED
 }

@@ -84,6 +84,7 @@ final class ResetOracle {
             unloaded = null;
         }
         latest.forEach((position, reset) -> {
+            reset.wasShared |= site.isShared(position);
             reset.hadMaster |= route != null && route.isMaster();
             if (route != null && route.isMaster() && new ConsumerRequests(route).stored(position) == reset.target) {
                 // A load has come before the progress could reach Tidemark.
@@ -147,6 +148,14 @@ final class ResetOracle {
         }
     }
 
+    private void failUnlessShared(KnownReset reset, Violation.Kind kind, String message) {
+        if (reset.wasShared) {
+            exempt(reset, ResetExemption.SHARED_QUEUE);
+        } else {
+            world.fail(new Violation(kind, message));
+        }
+    }
+
     /** Checks the offset that a consumer gets for its query. */
     Offset starts(SimulatedBroker broker, Position position, long offset) {
         world.trace(() -> position + " starts at " + offset + " on " + broker.host.name);
@@ -154,9 +163,9 @@ final class ResetOracle {
         boolean isStale = reset != null && !reset.isOver && !reset.descendants.contains(offset);
         hadOutage |= broker.isSlave() && (isStale || (reset != null && !reset.hadMaster));
         if (reset != null && isStale && isSettled()) {
-            world.fail(new Violation(
+            failUnlessShared(reset,
                     Violation.Kind.RESET_NOT_FOLLOWED,
-                    position + " starts at " + offset + ", which is from before the reset to " + reset.target));
+                    position + " starts at " + offset + ", which is from before the reset to " + reset.target);
         }
         return moves(broker, position, offset);
     }
@@ -228,8 +237,9 @@ final class ResetOracle {
         boolean isAtTarget = from.value() == reset.target;
         boolean passes = hasPassed(reset, queue, from, broker) && statements.hasFetchedBefore;
         statements.hasPassed |= passes;
-        if (passes && isAtTarget && consumer.prefersSlave && consumer.kind.assigns() && !statements.hasJumped) {
-            exemptions.merge(ResetExemption.SLAVE_READS_TO_TARGET, 1, Integer::sum);
+        boolean wasUnseen = consumer.prefersSlave || !consumer.isRegistered();
+        if (passes && isAtTarget && wasUnseen && consumer.kind.assigns() && !statements.hasJumped) {
+            exemptions.merge(ResetExemption.UNSEEN_READS_TO_TARGET, 1, Integer::sum);
             statements.hasJumped = true;
         }
         statements.hasJumped |= from.reset() == reset.id || (isAtTarget && !passes);
@@ -331,9 +341,9 @@ final class ResetOracle {
                 return;
             }
             if (commit.isDurable) {
-                world.fail(new Violation(
+                failUnlessShared(reset,
                         Violation.Kind.STALE_RESET,
-                        position + " returns to " + offset + ", although it has committed " + commit.offset));
+                        position + " returns to " + offset + ", although it has committed " + commit.offset);
             }
         }
     }
@@ -467,7 +477,7 @@ final class ResetOracle {
                     && queue.next != null
                     && queue.next.reset() != reset.id
                     && queue.next.value() != reset.target) {
-                throw new Violation(
+                failUnlessShared(reset,
                         Violation.Kind.RESET_NOT_FOLLOWED,
                         consumer + " has not followed the reset of " + queue.position + ", and nothing reports that");
             }

@@ -109,6 +109,14 @@ class ResetScriptsTest {
                 ResetSetup.Bug.NONE, "NONE SERVER_SIDE LATE_SEEKING 0: RESET 20, PASS 50, START_CONSUMER 8"),
         A_TOLD_CONSUMER_REPLAYS_FROM_THE_SLAVE(
                 ResetSetup.Bug.NONE, "MANUAL V4_9 ORDERLY 0: START_CONSUMER 5, RESET 40, PREFER_SLAVE 5"),
+        A_SLOW_CONSUMER_RECONNECTS_DURING_ITS_REPLAY(ResetSetup.Bug.NONE, "CONTROLLER V4_9 PUSH 0: START_CONSUMER 8, START_CONSUMER 5, PASS 631, PASS 125, PASS 17, SLOW_DOWN 1, PASS 90, RESET_BY_TOOL 30, PASS 155, RECONNECT 9, PASS 509"),
+        A_TOOL_RESETS_DURING_A_PROMOTION(ResetSetup.Bug.NONE, "CONTROLLER V4_9 LITE_PULL 0: START_CONSUMER 7, KILL_BROKER 5, RESET 30, PASS 239, PROMOTE 0, RESET_BY_TOOL 5"),
+        A_LITE_PULL_CONSUMER_COMMITS_FROM_AN_EARLIER_REPLAY(ResetSetup.Bug.NONE, "CONTROLLER SERVER_SIDE LOCAL_POP 0: SWITCH 2, PASS 8, PASS 223, RESET 35, PASS 6, PRODUCE 20, PASS 5, RESET 45, PASS 88, START_CONSUMER 7"),
+        A_BLOCKED_LITE_PULL_CONSUMER_RECONNECTS(ResetSetup.Bug.NONE, "NONE CLIENT_SIDE LITE_PULL 0: START_CONSUMER 4, BLOCK 0, PRODUCE 30, RESET 10, PASS 611, RECONNECT 8"),
+        A_LITE_PULL_CONSUMER_MISSES_THE_SECOND_SKIP(ResetSetup.Bug.NONE, "CONTROLLER SERVER_SIDE LITE_PULL 0: START_CONSUMER 2, PRODUCE 30, START_CONSUMER 5, PASS 5, RESET 30, PASS 5, RECONNECT 5, RESET 90"),
+        A_BLOCKED_CONSUMER_RECONNECTS_AFTER_ANOTHER_HAS_FOLLOWED(ResetSetup.Bug.NONE, "NONE SERVER_SIDE LITE_PULL 0: START_CONSUMER 0, PASS 20, START_CONSUMER 9, PASS 232, BLOCK 0, PRODUCE 30, PASS 17, RESET 25, PASS 181, PASS 70, PASS 107, RECONNECT 4"),
+        A_TOLD_CONSUMER_OVERWRITES_THE_OFFSET_OF_A_FOLLOWER(ResetSetup.Bug.NONE, "NONE V4_9 IGNORING 0: START_CONSUMER 3, PASS 236, KILL_BROKER 4, RESET 85, START_BROKER 0, PASS 62, START_CONSUMER 8, STOP_CONSUMER 0"),
+        A_JOB_READS_UP_TO_THE_TARGET_AND_RECONNECTS(ResetSetup.Bug.NONE, "MANUAL V4_9 LATE_SEEKING 7: START_CONSUMER 1, PASS 5, RESET 100, PASS 7, RECONNECT 6"),
         A_CONSUMER_READS_ALL_THAT_IT_WAS_TO_SKIP(
                 ResetSetup.Bug.NONE,
                 "NONE CLIENT_SIDE IGNORING 7: PRODUCE 30, RESET 10, PASS 1, RESET 100, START_CONSUMER 2");
@@ -136,7 +144,9 @@ class ResetScriptsTest {
             ResetScript script = new ResetScript(
                     new ResetSetup(setup.replication(), release, setup.kind(), setup.otherPauses(), setup.bug()),
                     written.steps());
-            assertThat(script.failure()).as(script::describe).isEmpty();
+            ResetSimulation simulation = new ResetSimulation(script.setup(), null);
+            assertThat(script.violation(simulation)).as(script::describe).isEmpty();
+            assertThat(simulation.oracle.exemptions).as(script::describe).doesNotContainKey(ResetExemption.SHARED_QUEUE);
         }
         assertThat(written.with(example.bug).failure().isPresent()).isEqualTo(example.bug != ResetSetup.Bug.NONE);
     }

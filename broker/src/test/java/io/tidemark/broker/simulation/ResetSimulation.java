@@ -90,6 +90,12 @@ final class ResetSimulation {
         return brokers.isEmpty() ? null : brokers.get(0);
     }
 
+    /** Whether both consumers have a position's queue. */
+    boolean isShared(Position position) {
+        return consumers.size() > 1
+                && consumers.values().stream().allMatch(consumer -> consumer.queues.containsKey(position.queueId()));
+    }
+
     /** A slave with a controller takes commits and queries, but serves no pulls. */
     boolean servesPulls(SimulatedBroker broker) {
         return broker.isMaster() || setup.replication() != Setup.Replication.CONTROLLER;
@@ -242,6 +248,7 @@ final class ResetSimulation {
         SimulatedBroker master = world.masterHost.broker;
         if (master != null
                 && oracle.isSettled()
+                && new ConsumerRequests(master).hasLoaded()
                 && (master.consumers.usesServerSide || !master.consumers.registered.isEmpty())) {
             Map<Integer, Long> targets = new TreeMap<>();
             for (Position position : POSITIONS) {
@@ -262,6 +269,7 @@ final class ResetSimulation {
         play(Action.PRODUCE, 1);
         pass(10 * (FINALE_SECONDS + 10 * setup.otherPauses()) / 2);
         consumers.values().forEach(oracle::requireFollowed);
+        world.throwIfFailed();
         List.of(0, 1).forEach(slot -> stopConsumer(slot, false));
         startConsumer(0, kind.pops() ? kind : RunningConsumer.Kind.PUSH);
         pass(70 + world.masterHost.store.queue(POSITIONS.get(0)).size());

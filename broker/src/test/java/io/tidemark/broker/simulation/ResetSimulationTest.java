@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ResetSimulationTest {
     private static final long SEEDS_PER_BUG_MAX = 2_000;
     private static final int EXAMPLES_MAX = 3;
+    private static final int SEEDS_PER_SHARED_QUEUE_MIN = 1_000;
 
     private final Map<String, Integer> counts = new ConcurrentSkipListMap<>();
 
@@ -25,6 +26,8 @@ class ResetSimulationTest {
 
         assertThat(failing.stream().limit(EXAMPLES_MAX).map(ResetSimulationTest::describe))
                 .isEmpty();
+        assertThat(counts.getOrDefault(ResetExemption.SHARED_QUEUE.name(), 0).longValue())
+                .isLessThanOrEqualTo(1 + SeedRun.seeds().count() / SEEDS_PER_SHARED_QUEUE_MIN);
     }
 
     private boolean fails(long seed) {

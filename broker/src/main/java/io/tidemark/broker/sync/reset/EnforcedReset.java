@@ -37,6 +37,9 @@ final class EnforcedReset extends Reset {
 
     final long reached;
 
+    /** Whether an earlier reset may still move a consumer's commits back. */
+    final boolean replacesOpenReset;
+
     /** The reset's age when the table was last checked. */
     private long checkedNanos;
 
@@ -50,6 +53,7 @@ final class EnforcedReset extends Reset {
         super(queue, from, target);
         this.origin = origin;
         EnforcedReset open = earlier != null && earlier.readers.stream().noneMatch(Reader::isCurrent) ? earlier : null;
+        this.replacesOpenReset = open != null;
         this.oldest = Math.min(from, open == null ? from : open.oldest);
         this.reached = Math.max(Math.max(from, queue.served()), open == null ? from : open.reached);
         if (earlier != null) {
@@ -140,17 +144,6 @@ final class EnforcedReset extends Reset {
     @Override
     void follow(@Nullable Client holder) {
         become(origin == Origin.LOAD ? ResetSign.CONTINUED_AFTER_LOAD : ResetSign.CONTINUED, holder, from);
-    }
-
-    /** Reports that a client commits at or beyond the target. If the reset still waits, the client has got there by itself. */
-    void pass(Client client, long offset, boolean hasPulledBefore, boolean wasUntold) {
-        release();
-        if (waits()) {
-            become(hasPulledBefore ? ResetSign.PASSED : ResetSign.UNSEEN, client, offset);
-        } else if (wasUntold && isFollowed() && offset > queue.stored()) {
-            // It may overwrite the progress of the consumer that has followed.
-            become(ResetSign.UNSEEN, client, offset);
-        }
     }
 
     void release() {

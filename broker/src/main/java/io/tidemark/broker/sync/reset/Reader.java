@@ -102,7 +102,7 @@ final class Reader {
             // It pulls from a slave, or not at all.
             start();
         } else if (readNanos != null && reset.now() - readNanos >= DOUBT_NANOS && state.mayHaveReached(offset)) {
-            reset.pass(client, offset, state.firstPull != NONE && state.firstPull < reset.target, isUntold());
+            pass(offset);
             state = new Current();
         }
         boolean isProgress = state.commit(sender, offset);
@@ -156,6 +156,8 @@ final class Reader {
         }
         ownMin = Math.min(ownMin, later.ownMin);
         ownMax = Math.max(ownMax, later.ownMax);
+        // Before its heartbeat, it could not be told.
+        state.sinceNanos = isUntold() ? reset.now() : state.sinceNanos;
         state.readNanos = state.readNanos == null && reset.waits() ? later.state.readNanos : state.readNanos;
         if (later.asked != NONE) {
             query(Sender.ofQuery(client), later.asked);
@@ -194,6 +196,18 @@ final class Reader {
             follow(DOUBT_NANOS);
         }
         state = new Draining(offset, wasTold);
+    }
+
+    /** Reports a commit at or beyond the target. If the reset still waits, the client has got there by itself. */
+    private void pass(long offset) {
+        reset.release();
+        if (reset.waits()) {
+            boolean hasPulledBefore = state.firstPull != NONE && state.firstPull < reset.target;
+            reset.become(hasPulledBefore ? ResetSign.PASSED : ResetSign.UNSEEN, client, offset);
+        } else if (state.whyBehind() != null && reset.isFollowed() && offset > reset.queue.stored()) {
+            // It may overwrite the progress of the consumer that has followed.
+            reset.become(ResetSign.UNSEEN, client, offset);
+        }
     }
 
     private void follow(long holdNanos) {
@@ -353,7 +367,7 @@ final class Reader {
             this.start = start;
             // If it has pulled from before the table's old offset, another consumer has committed that.
             long lowest = ownMin < reset.oldest && ownMin != start ? 0 : reset.oldest;
-            this.oldMin = committed != NONE ? committed : wasTold ? lowest : Long.MAX_VALUE;
+            this.oldMin = committed != NONE && !reset.replacesOpenReset ? committed : wasTold ? lowest : Long.MAX_VALUE;
             reads(true);
         }
 
@@ -380,7 +394,8 @@ final class Reader {
         /** Once the client has fetched from the target, each poll commits from there. It may have fetched the rest from a slave. */
         @Override
         boolean mayHaveReached(long offset) {
-            return offset >= start && (offset != committed || offset <= Math.max(pulledTo, reset.queue.served()));
+            return offset >= reset.target
+&& (offset != committed || offset <= Math.max(pulledTo, reset.queue.served()));
         }
     }
 
@@ -424,7 +439,7 @@ final class Reader {
         @Override
         boolean commit(Sender sender, long offset) {
             if (offset == reset.target) {
-                reset.pass(client, offset, false, false);
+                pass(offset);
             } else if (!reset.isLost()) {
                 reset.become(sign, client, offset);
             }
