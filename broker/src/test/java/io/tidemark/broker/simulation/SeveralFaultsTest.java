@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Combinations of faults after which the last master must have exactly its stock twin's offset, and say why. */
+/** Combinations of faults after which the last master must have exactly its stock twin's offset, and say why if it has declined Tidemark's. */
 class SeveralFaultsTest {
     private static final Position QUEUE = Position.ofGroup(Position.FROM_FIRST).get(0);
 
@@ -36,7 +36,21 @@ class SeveralFaultsTest {
                 PROMOTE, PASS 50""");
     }
 
+    /** The transient pool delays the first master's write, so its successor receives the reset too. */
+    @ParameterizedTest
+    @ValueSource(strings = {"CONTROLLER transientPool", "MANUAL transientPool", "ACTING transientPool"})
+    void aMasterThatReturnsDoesNotRepeatAResetThatItHasMergedButNotConfirmed(String setup) {
+        playTo(3, setup, """
+                PRODUCE 3, PASS 50, CONSUME 1, PASS 70, CRASH SLAVE, CRASH, RESET_IN_TIDEMARK, START, PRODUCE 1,
+                CONSUME, CUT_OFF, STOP, TIDEMARK_UP, PROMOTE, PASS 60, PROMOTE, PASS 50""");
+    }
+
     private static void assertEndsAt(long offset, String setup, String events) {
+        assertThat(playTo(offset, setup, events).tidemark.notice()).isNotEmpty();
+    }
+
+    /** Plays the events, and requires that the last master and its twin end at the offset. */
+    private static World playTo(long offset, String setup, String events) {
         Script script = ScriptText.parse("script\n" + setup + "\n" + events)
                 .values()
                 .iterator()
@@ -46,6 +60,6 @@ class SeveralFaultsTest {
 
         assertThat(tables.twin(QUEUE).offset()).isEqualTo(offset);
         assertThat(Tables.get(tables.own, QUEUE)).isEqualTo(offset);
-        assertThat(world.tidemark.notice()).isNotEmpty();
+        return world;
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.Fact;
+import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.port.Environment;
@@ -309,6 +310,12 @@ final class Attachment {
             Version latest = store.mark.branchMerged(
                     branch, claim.mark, store.record.id(), merge.appliedRevision, merge.stamps());
             branched = true;
+            List<String> unconfirmed = merge.unconfirmedResets();
+            if (!unconfirmed.isEmpty()) {
+                // Until a write confirms them, another master can receive the same resets under a later revision.
+                // This table must not take them for new ones then.
+                store.mark.renewAndAdvance(Stamps.bucketsOf(unconfirmed));
+            }
             // On a log that lacks messages, consumers move back although no operator asked for it. A broker that has
             // the messages must not take that for progress.
             List<Version> ancestors = lowered ? Collections.emptyList() : merge.ancestors(latest);

@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +120,14 @@ final class Merge {
 
     Stamps stamps() {
         return descent.mergedStamps();
+    }
+
+    /** Returns the rows with a reset or delete that was made in Tidemark, and that no master has confirmed. */
+    List<String> unconfirmedResets() {
+        return Stream.concat(stored.unseen.values().stream(), stored.outdated.values().stream())
+                .filter(Rows::isReset)
+                .map(Row::key)
+                .collect(Collectors.toList());
     }
 
     /** Checks a reset whose revision the table has. After a restore of Tidemark, a new reset can have such a revision. */
