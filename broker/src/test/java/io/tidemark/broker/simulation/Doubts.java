@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ final class Doubts {
             if (Math.max(ancestry.mergedAt, later == null ? 0 : later.id()) < contestedAt(queue)) {
                 return Exemption.FORKED_TABLE;
             }
-            if (later == null && !storedResets.containsAll(own.resets())) {
+            if (later == null && (!storedResets.containsAll(own.resets()) || hasOverwrittenReset(broker, queue))) {
                 return Exemption.UNSENT_RESET;
             }
             if (!precedes(broker)
@@ -76,6 +77,22 @@ final class Doubts {
             }
         }
         return null;
+    }
+
+    /**
+     * Whether the table stands at a reset that its twin has lost, and that another master may have overwritten in Tidemark since. A reset
+     * can reach Tidemark, and from there the table, before it must.
+     */
+    private boolean hasOverwrittenReset(SimulatedBroker broker, Position position) {
+        Long own = Tables.get(broker.tables.own, position);
+        int mergedAt = broker.tables.ancestry.mergedAt;
+        return mergedAt < forkedAt
+                && world.oracle
+                        .movesAfter(position, broker.tables.twin(position).id())
+                        .anyMatch(move -> move.kind() == Move.Kind.RESET
+                                && move.id() < mergedAt
+                                && !storedResets.contains(move.id())
+                                && Objects.equals(move.offset(), own));
     }
 
     /** Returns the logical time before which a copy of a position is in doubt. */
