@@ -24,8 +24,8 @@ final class Finale {
         play(Event.Kind.PRODUCE.with(1));
         consumeAll();
         recover();
-        if (!world.oracle.resets.isEmpty()) {
-            // These consumers follow the resets that were still on their way.
+        if (!world.oracle.resets.isEmpty() || world.setup.strict()) {
+            // These consumers follow the resets that were still on their way, or ask again after a rejection.
             consumeAll();
             recover();
         }
