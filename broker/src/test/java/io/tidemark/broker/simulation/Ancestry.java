@@ -24,6 +24,9 @@ final class Ancestry {
     /** The same, or the time at which a slave followed a master with it. */
     int relatedAt;
 
+    /** The logical time at which a master last could load Tidemark's offsets into the table. */
+    int loadedAt;
+
     /** The role in which a broker last could change the table, and when. */
     @Nullable
     Duty writer;
@@ -64,6 +67,7 @@ final class Ancestry {
         copy.era = era;
         copy.mergedAt = mergedAt;
         copy.relatedAt = relatedAt;
+        copy.loadedAt = loadedAt;
         copy.writer = writer;
         copy.writtenMillis = writtenMillis;
         copy.adopted = adopted;

@@ -85,12 +85,12 @@ final class Doubts {
      */
     private boolean hasOverwrittenReset(SimulatedBroker broker, Position position) {
         Long own = Tables.get(broker.tables.own, position);
-        int mergedAt = broker.tables.ancestry.mergedAt;
-        return mergedAt < forkedAt
+        int loadedAt = broker.tables.ancestry.loadedAt;
+        return loadedAt < forkedAt
                 && world.oracle
                         .movesAfter(position, broker.tables.twin(position).id())
                         .anyMatch(move -> move.kind() == Move.Kind.RESET
-                                && move.id() < mergedAt
+                                && move.id() < loadedAt
                                 && !storedResets.contains(move.id())
                                 && Objects.equals(move.offset(), own));
     }

@@ -321,6 +321,11 @@ final class Protection {
             }
             doubts.forkedAt =
                     duty.obstacle != null || duty.forked || handicap(broker) != null ? world.newId() : doubts.forkedAt;
+            broker.tables.ancestry.loadedAt = world.newId();
+            if (broker.store.file != null) {
+                // A master saves its table with the merge.
+                broker.store.file.ancestry.loadedAt = broker.tables.ancestry.loadedAt;
+            }
         }
         claims.mayHold(broker);
         checkpoints.mayPublish(broker);
