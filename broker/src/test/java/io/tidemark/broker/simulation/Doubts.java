@@ -42,6 +42,7 @@ final class Doubts {
             return Exemption.LOG_LACKS_CHECKPOINT;
         }
         if (beganEmpty(broker, List.of(position))
+                && !hasOverwrittenReset(broker, position)
                 && broker.tables.twin(position).id() == 0) {
             // Any offset is later than none.
             return null;
