@@ -176,6 +176,7 @@ final class Oracle {
     void reset(SimulatedBroker broker, Position position, @Nullable Long offset) {
         resets.movedOn(broker, position);
         protection.moved(broker, position, reset(broker.tables, broker.store, position, offset));
+        resets.mayGiveWay(broker);
     }
 
     /** The same for the file of a stopped broker. */
