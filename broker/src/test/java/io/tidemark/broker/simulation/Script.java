@@ -25,10 +25,6 @@ record Script(Setup setup, List<Event> events) {
         Setup.Replication replication = List.of(Setup.Replication.values()).get(Math.min(random.nextInt(5), 3));
         Setup.Nodes nodes =
                 mixesReleases && random.nextInt(3) == 0 ? Setup.Nodes.WITHOUT_LINEAGES : Setup.Nodes.CURRENT;
-        if (nodes == Setup.Nodes.CURRENT) {
-            // Keeps each seed's script, so that a seed that was noted with an earlier release can be replayed.
-            int unused = random.nextInt(10);
-        }
         Setup setup = new Setup(
                 replication,
                 replication == Setup.Replication.NONE ? 0 : random.nextInt(4) == 0 ? 2 : 1,
