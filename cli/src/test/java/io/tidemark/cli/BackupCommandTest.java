@@ -99,7 +99,11 @@ class BackupCommandTest {
         assertThat(List.of(foreign, oldest, previous, unreadable))
                 .filteredOn(Files::notExists)
                 .containsExactly(oldest);
-        assertThat(result.err()).contains("keeps 2 files");
+        assertThat(result.err())
+                .contains(
+                        "keeps 2 files",
+                        foreign.getFileName() + " (of the cluster other)",
+                        unreadable.getFileName() + " (");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -31,16 +32,31 @@ record BackupSeries(Path directory, int kept) {
                     .sorted(Comparator.reverseOrder())
                     .toList();
         }
-        List<Path> own = earlier.stream()
-                .filter(file -> clusterId.equals(VerifiedFile.verify(file).clusterId()))
-                .toList();
+        List<Path> own = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        for (Path file : earlier) {
+            VerifiedFile verified = VerifiedFile.verify(file);
+            if (clusterId.equals(verified.clusterId())) {
+                own.add(file);
+            } else {
+                others.add(file.getFileName() + " (" + whyKept(verified) + ")");
+            }
+        }
         for (Path file : own.stream().skip(kept - 1L).toList()) {
             Files.deleteIfExists(file);
         }
-        if (own.size() < earlier.size()) {
-            warnings.accept(
-                    "Warning: " + directory + " keeps " + Words.count(earlier.size() - own.size(), "file")
-                            + " of another cluster, or unreadable. 'tidemark verify' shows which; delete them when you no longer need them.");
+        if (!others.isEmpty()) {
+            warnings.accept("Warning: " + directory + " keeps " + Words.count(others.size(), "file")
+                    + " that --keep does not count: " + Words.some(others)
+                    + ". Delete such a file when you no longer need it.");
         }
+    }
+
+    /** The warning gives the cause, because another user's 'tidemark verify' may find nothing wrong with the file. */
+    private static String whyKept(VerifiedFile file) {
+        if (file.problem() != null) {
+            return file.problem();
+        }
+        return file.clusterId() == null ? "written by RocketMQ" : "of the cluster " + file.clusterId();
     }
 }
