@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RequestCode;
-import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.core.version.BuildVersion;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -42,16 +40,16 @@ class ClusterCommandTest {
 
     @Test
     void statusFailsWhileNoWriteCanSucceed() {
-        node.warnsOf(NodeWarnings.logDiskFilling(20, 16, "/log"));
+        node.warnsOf("the log's disk is filling up");
         assertThat(node.run("cluster status").exitCode()).isZero();
 
-        node.warnsOf(NodeWarnings.logDiskFull(16, "/log"));
+        node.warnsOf("full (code=log-full)");
         assertNothingCanBeCommitted("full on the leader n1");
 
         // Each of the two voters is needed for a majority.
-        node.warnsOf(NodeWarnings.logStalled("/log"));
+        node.warnsOf("stalled (code=log-stalled)");
         assertNothingCanBeCommitted("none is stored on n1");
-        node.warnsOf(NodeWarnings.stalledFollowers(List.of("n2"), 30));
+        node.warnsOf("behind (code=followers-stalled nodes=n2)");
         assertNothingCanBeCommitted("none is stored on n2");
     }
 

@@ -109,7 +109,7 @@ class CodeIndexTest {
         lists.put("Reset states", codes(ResetState.values(), ResetState::token));
         lists.put("Reset observations", codes(ResetObservation.values(), ResetObservation::token));
         lists.put("Node roles", roles());
-        lists.put("Node warnings", words("core", "text/NodeWarnings"));
+        lists.put("Node warnings", words("core", "protocol/WarningCode"));
         lists.put("History states", codes(HistoryStatus.State.values(), Enum::name));
         lists.put("Request errors", codes(ErrorKind.values(), Enum::name));
         lists.put("Exit codes of a node", nodeExitCodes());

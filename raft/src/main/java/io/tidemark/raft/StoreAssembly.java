@@ -1,9 +1,10 @@
 package io.tidemark.raft;
+import io.tidemark.raft.start.Trouble;
+import io.tidemark.raft.start.Troubles;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
-import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.admin.ElectionTimerWatch;
@@ -149,8 +150,7 @@ final class StoreAssembly {
         faults = new DeferredFaults(host.onFault());
         logDiskFull = new StoreFailure(
                 FailureKind.NO_SPACE,
-                NodeWarnings.logDiskFull(
-                        settings.logFreeBytesMin(), settings.logPath().toString()));
+                host.troubles().line(new Trouble.LogDiskFull(settings.logPath(), settings.logFreeBytesMin())));
 
         this.storage = resources.add(storage);
         directory = storage.directory();
@@ -403,16 +403,15 @@ final class StoreAssembly {
     }
 
     private List<String> warnings() {
-        List<String> lines = new ArrayList<>(host.troubles().lines());
-        peers.clock().warning().ifPresent(lines::add);
-        peers.releaseWarning().ifPresent(lines::add);
+        Troubles troubles = host.troubles();
+        List<String> lines = new ArrayList<>(troubles.lines());
+        peers.clock().warning().map(troubles::line).ifPresent(lines::add);
+        peers.releaseWarning().map(troubles::line).ifPresent(lines::add);
         if (diskSpace.logDiskLow()) {
             lines.add(logDiskFull.remark());
         } else if (diskSpace.logDiskFilling()) {
-            lines.add(NodeWarnings.logDiskFilling(
-                    diskSpace.freeBytes(),
-                    settings.logFreeBytesMin(),
-                    settings.logPath().toString()));
+            lines.add(troubles.line(
+                    new Trouble.LogDiskFilling(settings.logPath(), settings.logFreeBytesMin(), diskSpace.freeBytes())));
         }
         tableCapacity.warning().ifPresent(lines::add);
         return List.copyOf(lines);

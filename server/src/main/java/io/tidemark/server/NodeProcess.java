@@ -114,7 +114,7 @@ final class NodeProcess {
     private NodeExitCode serve(ServerSettings settings)
             throws SettingsException, ListenException, NodeStartException, InterruptedException {
         LOG.info("node={} is starting, version={}", settings.store().nodeId(), BuildVersion.CURRENT);
-        Troubles troubles = new Troubles();
+        Troubles troubles = new Troubles(TroubleWording::line);
         warnOfMemoryLimit(troubles);
         OpenPorts ports = new OpenPorts(settings);
         ports.requireClosed();

@@ -15,7 +15,7 @@ import io.tidemark.client.OutcomeUnknownException;
 import io.tidemark.client.StepAnswer;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.core.text.NodeWarnings;
+import io.tidemark.core.protocol.WarningCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -125,7 +125,7 @@ final class ClusterFormCommand implements Callable<Integer> {
     /** A table leaves out a node's advice to run this very command. */
     private List<String> warnings(NodeStatusBody node) {
         return node.trouble().stream()
-                .filter(warning -> !(plans.output().forPeople() && NodeWarnings.isNoCluster(warning)))
+                .filter(warning -> !(plans.output().forPeople() && WarningCode.NO_CLUSTER.isIn(warning)))
                 .toList();
     }
 

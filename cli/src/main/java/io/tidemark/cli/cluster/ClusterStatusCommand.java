@@ -1,5 +1,6 @@
 package io.tidemark.cli.cluster;
 
+import io.tidemark.advice.SplitCluster;
 import io.tidemark.cli.connect.EnvironmentDefaults;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.ExitCode;
@@ -14,8 +15,7 @@ import io.tidemark.client.NodeReport;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
-import io.tidemark.core.text.NodeWarnings;
-import io.tidemark.core.text.SplitCluster;
+import io.tidemark.core.protocol.WarningCode;
 import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -103,7 +103,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
     /** Returns why no write can succeed although there is a leader. */
     private static Optional<String> whyNoWrites(NodeStatusBody leader, ClusterStatus cluster) {
-        if (NodeWarnings.isLogDiskFull(leader.trouble())) {
+        if (WarningCode.LOG_FULL.isIn(leader.trouble())) {
             return Optional.of("the log's disk is full on the leader " + leader.name() + ". Free some space there");
         }
         List<String> voters = leader.members().stream()
@@ -112,12 +112,12 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 .toList();
         List<String> stalled = cluster.nodes().stream()
                 .flatMap(node -> node.status().stream())
-                .filter(node -> voters.contains(node.name()) && NodeWarnings.isLogStalled(node.trouble()))
+                .filter(node -> voters.contains(node.name()) && WarningCode.LOG_STALLED.isIn(node.trouble()))
                 .map(NodeStatusBody::name)
                 .distinct()
                 .toList();
         // A member that this command cannot reach may still store entries, unless the leader reports that it does not.
-        List<String> idle = NodeWarnings.stalledFollowersIn(leader.trouble());
+        List<String> idle = WarningCode.FOLLOWERS_STALLED.nodesIn(leader.trouble());
         List<String> lost = voters.stream()
                 .filter(voter -> stalled.contains(voter) || idle.contains(voter))
                 .toList();
@@ -140,7 +140,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         return others.isEmpty()
                 ? nodes.stream()
                         .flatMap(node -> node.trouble().stream())
-                        .filter(NodeWarnings::isSplit)
+                        .filter(WarningCode.SPLIT::isIn)
                         .findFirst()
                 : Optional.of(SplitCluster.warning(others));
     }

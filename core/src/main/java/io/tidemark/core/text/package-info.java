@@ -1,4 +1,4 @@
-/** The lines of a node's status whose codes the protocol documents, and the formats of numbers, durations and lists. */
+/** The formats of numbers, durations and lists. */
 @NullMarked
 package io.tidemark.core.text;
 

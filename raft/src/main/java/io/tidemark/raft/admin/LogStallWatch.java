@@ -1,6 +1,6 @@
 package io.tidemark.raft.admin;
 
-import io.tidemark.core.text.NodeWarnings;
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,7 +71,7 @@ public final class LogStallWatch implements AutoCloseable {
             troubles.withdraw(TROUBLE);
             return;
         }
-        troubles.report(TROUBLE, NodeWarnings.logStalled(directory.toString()));
+        troubles.report(TROUBLE, troubles.line(new Trouble.LogStalled(directory)));
         handOver.accept(() -> writeInFlight.getAsLong() == write);
     }
 

@@ -1,8 +1,7 @@
 package io.tidemark.raft.cluster;
 
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.tidemark.core.text.Words;
-import java.time.Duration;
+import io.tidemark.raft.start.Trouble;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,14 +60,9 @@ public final class ClusterClock {
     }
 
     /** Returns a warning if this node's clock differs from the others'. */
-    public Optional<String> warning() {
+    public Optional<Trouble> warning() {
         long[] others = sortedLeads;
         long error = others.length == 0 ? 0 : error(wallMillis.getAsLong(), others);
-        return error == 0
-                ? Optional.empty()
-                : Optional.of("this node's clock is " + Words.duration(Duration.ofMillis(Math.abs(error) + 500))
-                        + (error > 0 ? " ahead of" : " behind")
-                        + (others.length == 1 ? " the other node's" : " the other nodes', so it uses theirs")
-                        + "; synchronize the hosts' clocks");
+        return error == 0 ? Optional.empty() : Optional.of(new Trouble.WrongClock(error, others.length > 1));
     }
 }

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.Standing;
 import io.tidemark.raft.rpc.PeerStateReply;
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
@@ -127,34 +128,20 @@ public final class MembershipWatch implements AutoCloseable {
 
     private void checkStanding(Optional<Standing> reported) {
         if (reported.isPresent()) {
-            setWarning(reported.get() == Standing.NO_MEMBER ? unknownToLeader() : "");
+            setWarning(reported.get() == Standing.NO_MEMBER ? noMember(true) : "");
         } else if (!members.inForce().isEmpty() && !members.isMember(members.self())) {
-            setWarning(outsideOwnConfiguration());
+            setWarning(noMember(false));
         }
     }
 
-    private String unknownToLeader() {
-        if (formerAddress().isPresent()) {
-            return addressChange() + ", and the leader does not know the new address. Run: " + command("update");
-        }
-        return "the leader reports that this node is not a member of its cluster: add it (" + command("add")
-                + "), or stop it if it was removed"
-                + (keptItsAddress() || members.inForce().isEmpty()
-                        ? ""
-                        : ". If only its address changed, run: " + command("update"));
-    }
-
-    private String outsideOwnConfiguration() {
-        if (keptItsAddress()) {
-            return "this node was removed from its cluster according to its latest configuration, and no leader responds";
-        }
-        String cause = formerAddress().isPresent()
-                ? addressChange()
-                : "this node's address " + Members.address(members.self()) + " is not in its latest configuration "
-                        + members.addresses() + ", so either its address changed or it was removed";
-        return cause
-                + ". Its data is intact, but no leader responds. If a majority of the voters kept their addresses, start them and run: "
-                + command("update") + ". Otherwise follow docs/operating/addresses.md#change-addresses";
+    private String noMember(boolean byLeader) {
+        return troubles.line(new Trouble.NoMember(
+                members.name(members.self()),
+                Members.address(members.self()),
+                byLeader,
+                keptItsAddress(),
+                formerAddress().map(Endpoint::toString).orElse(""),
+                members.addresses().stream().map(Endpoint::toString).toList()));
     }
 
     private boolean keptItsAddress() {
@@ -166,16 +153,6 @@ public final class MembershipWatch implements AutoCloseable {
         return addressRecord
                 .last()
                 .filter(last -> !keptItsAddress() && members.addresses().contains(last));
-    }
-
-    private String addressChange() {
-        return "this node's address changed from " + addressRecord.last().orElseThrow() + " to "
-                + Members.address(members.self());
-    }
-
-    private String command(String verb) {
-        return "tidemark member " + verb + " " + members.name(members.self()) + "=" + Members.address(members.self())
-                + " --execute";
     }
 
     private void setWarning(String line) {

@@ -2,12 +2,12 @@ package io.tidemark.raft.cluster;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.version.Releases;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.rpc.PeerStateRequest;
 import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.raft.start.OldPeerException;
+import io.tidemark.raft.start.Trouble;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -158,11 +158,11 @@ public final class PeerDirectory {
     }
 
     /** Returns the warning about a member that has last reported a release beside which this build cannot run. */
-    public Optional<String> releaseWarning() {
+    public Optional<Trouble> releaseWarning() {
         return members.peers().stream()
                 .map(heard::get)
                 .filter(last -> last != null && !last.state().isSupported())
-                .map(last -> Releases.nodeTooOld("node=" + last.state().nodeId()))
+                .<Trouble>map(last -> new Trouble.OldPeer(last.state().nodeId()))
                 .findFirst();
     }
 

@@ -1,6 +1,6 @@
 package io.tidemark.raft.cluster;
 
-import io.tidemark.core.text.NodeWarnings;
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +73,7 @@ public final class StalledFollowers implements AutoCloseable {
             troubles.withdraw(SUBJECT);
             return;
         }
-        String line = NodeWarnings.stalledFollowers(stalled, CHECKS_MAX);
+        String line = troubles.line(new Trouble.FollowersStalled(stalled, CHECKS_MAX));
         LOG.warn("{}", line);
         troubles.report(SUBJECT, line);
     }

@@ -2,6 +2,7 @@ package io.tidemark.raft.identity;
 
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.start.StartCancelledException;
+import io.tidemark.raft.start.Trouble;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -81,8 +82,7 @@ final class ClusterEnquiry {
                     || replies.values().stream().noneMatch(reply -> reply.kind() == HelloReply.FORMED)) {
                 return response;
             }
-            peers.pause(why + ", and its cluster has no leader: " + describe(replies)
-                    + ". Start the other nodes or, if a majority has lost its data, see tidemark recover");
+            peers.pause(new Trouble.NoLeader(why, describe(replies)), "");
         }
     }
 

@@ -1,10 +1,10 @@
 package io.tidemark.raft.identity;
 
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.start.StartCancelledException;
+import io.tidemark.raft.start.Trouble;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +29,6 @@ import org.slf4j.LoggerFactory;
 final class ClusterForming {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterForming.class);
-
-    private static final String IDLE = NodeWarnings.noCluster();
 
     private final IdentitySettings settings;
     private final String incarnation;
@@ -71,7 +69,11 @@ final class ClusterForming {
             String obstacles = obstacles(replies);
             bootstrap.accept(
                     "waiting to bootstrap a cluster of " + settings.members().keySet() + obstacles);
-            peers.pause((requested ? "to bootstrap a cluster" : IDLE) + obstacles);
+            if (requested) {
+                peers.pause("to bootstrap a cluster" + obstacles);
+            } else {
+                peers.pause(new Trouble.NoCluster(), obstacles);
+            }
         }
     }
 

@@ -2,7 +2,6 @@ package io.tidemark.raft.identity;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.text.SplitCluster;
 import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
@@ -14,6 +13,7 @@ import io.tidemark.raft.start.ForeignClusterException.Relation;
 import io.tidemark.raft.start.NodeWipedException;
 import io.tidemark.raft.start.StartCancelledException;
 import io.tidemark.raft.start.StoreStartException;
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.start.WrongNodeException;
 import io.tidemark.raft.storage.DataDirectory;
@@ -167,7 +167,7 @@ public final class NodeIdentity implements AutoCloseable {
                 troubles.withdraw(SPLIT);
                 return;
             }
-            String warning = SplitCluster.warning(rivals);
+            String warning = troubles.line(new Trouble.Split(rivals));
             if (!troubles.isReported(SPLIT)) {
                 LOG.error("{}", warning);
             }
@@ -293,9 +293,7 @@ public final class NodeIdentity implements AutoCloseable {
     }
 
     private void pauseForReplacement(ClusterEnquiry.Response response, String loss) throws StartCancelledException {
-        peers.pause(loss + ", but it is a voter of clusterId=" + response.clusterId()
-                + " and must not vote without its data. Run: tidemark member replace " + settings.nodeId()
-                + " --execute");
+        peers.pause(new Trouble.VoterWithoutData(settings.nodeId(), response.clusterId(), loss), "");
     }
 
     /** Stops reporting a cluster to other nodes, and rules out a bootstrap over the remains of one. */

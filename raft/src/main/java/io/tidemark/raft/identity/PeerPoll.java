@@ -6,6 +6,7 @@ import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
 import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.raft.start.StartCancelledException;
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import java.time.Duration;
 import java.util.Collection;
@@ -150,6 +151,11 @@ final class PeerPoll {
         }
         await(cancelled, PAUSE);
         requireNotCancelled();
+    }
+
+    /** Waits before the next poll, for something that an operator must do. The details follow the warning's line. */
+    void pause(Trouble trouble, String details) throws StartCancelledException {
+        pause(troubles.line(trouble) + details);
     }
 
     /** Makes the current poll and all later polls fail. */

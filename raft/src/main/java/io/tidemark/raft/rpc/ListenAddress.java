@@ -4,6 +4,7 @@ import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.start.StartCancelledException;
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import java.io.IOException;
 import java.net.BindException;
@@ -119,8 +120,7 @@ public final class ListenAddress {
                 .map(MemberAddress::nodeId)
                 .toList();
         if (!remote.isEmpty()) {
-            String line = configured.host() + " resolves to the loopback address " + loopback.getHostAddress()
-                    + " on this host, so " + remote + " cannot reach the Raft port. Correct /etc/hosts, or " + REMEDY;
+            String line = troubles.line(new Trouble.LoopbackName(configured.host(), loopback.getHostAddress(), remote));
             LOG.warn("{}", line);
             troubles.report(SUBJECT, line);
         }

@@ -1,6 +1,5 @@
 package io.tidemark.raft.start;
 
-import io.tidemark.core.text.SplitCluster;
 import java.nio.file.Path;
 
 /** Thrown when the data directory and the configured peers belong to different clusters. */
@@ -20,7 +19,8 @@ public final class ForeignClusterException extends StoreStartException {
         UNRELATED(". Correct the peers in the settings, or give this node its own directory."),
 
         /** Both clusters were created to replace the same one. */
-        SIBLING(". A restore or recovery must run on only one node. " + SplitCluster.REMEDY + "."),
+        SIBLING(". A restore or recovery must run on only one node. Choose the cluster to keep. Stop each other"
+                + " node, move its data directory away, start it again, and run 'tidemark member add' for it."),
 
         /** The peer's cluster replaced the directory's cluster, by a restore or a recovery. */
         SUCCESSOR(", which replaced this node's cluster. This node's data is out of date. Move its data directory"

@@ -1,5 +1,6 @@
 package io.tidemark.raft.storage;
 
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,9 +41,7 @@ public final class LateFileWatch implements AutoCloseable {
     public LateFileWatch(Duration interval, Path file, Troubles troubles) {
         this.checksMax = interval.plus(TOLERANCE).dividedBy(CHECK_INTERVAL);
         this.troubles = troubles;
-        this.warning = file + " is replaced more than " + TOLERANCE.toSeconds() + " s late, because the disk or the CPU"
-                + " cannot write it every flushConsumerOffsetInterval=" + interval.toMillis()
-                + " ms; no commit is at risk; give the node a faster disk or more CPU time, or raise that setting";
+        this.warning = troubles.line(new Trouble.LateFile(file, interval, TOLERANCE));
     }
 
     public void start(ScheduledExecutorService timer) {

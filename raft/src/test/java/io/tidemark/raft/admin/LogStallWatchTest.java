@@ -2,6 +2,7 @@ package io.tidemark.raft.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ class LogStallWatchTest {
     void leadershipIsOfferedWhileAWriteHangs() {
         sees(1, 1, 1, 1, 1);
         assertThat(handOvers).hasSize(2).allMatch(BooleanSupplier::getAsBoolean);
-        assertThat(troubles.lines()).singleElement().asString().contains("is stalled", "directory=/log");
+        assertThat(troubles.lines()).containsExactly(troubles.line(new Trouble.LogStalled(Path.of("/log"))));
 
         sees(2);
         assertThat(handOvers).hasSize(2).noneMatch(BooleanSupplier::getAsBoolean);

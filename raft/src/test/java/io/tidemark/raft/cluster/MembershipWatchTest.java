@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.raft.admin.FakeGroup;
 import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.Standing;
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.storage.DataDirectory;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ class MembershipWatchTest {
         look(2);
         assertThat(troubles.lines()).isEmpty();
         look(1);
-        assertThat(troubles.lines()).singleElement().asString().contains("not a member", "member add n1=127.0.0.1:1");
+        assertNoMember(true, true, "");
 
         leadership.follow(FakeGroup.peer(2), 1);
         look(1);
@@ -105,7 +106,7 @@ class MembershipWatchTest {
         assertThat(troubles.lines()).isEmpty();
         leadersWord = Optional.of(Standing.NO_MEMBER);
         look(5);
-        assertThat(troubles.lines()).singleElement().asString().contains("not a member");
+        assertNoMember(true, true, "");
     }
 
     @Test
@@ -123,7 +124,7 @@ class MembershipWatchTest {
         look(1);
         group.removeVoter(group.members.self());
         look(3);
-        assertThat(troubles.lines()).singleElement().asString().startsWith("this node was removed");
+        assertNoMember(false, true, "");
     }
 
     @Test
@@ -131,21 +132,12 @@ class MembershipWatchTest {
         address.update(FakeGroup.peer(9).getEndpoint());
         group.removeVoter(group.members.self());
         group.addVoter(FakeGroup.peer(9));
-        String change = "address changed from 127.0.0.1:9 to 127.0.0.1:1";
         look(3);
-        assertThat(troubles.lines())
-                .singleElement()
-                .asString()
-                .contains(change, "addresses.md#change-addresses")
-                .doesNotContain("removed");
+        assertNoMember(false, false, "127.0.0.1:9");
 
         leadersWord = Optional.of(Standing.NO_MEMBER);
         look(1);
-        assertThat(troubles.lines())
-                .singleElement()
-                .asString()
-                .contains(change, "member update n1=127.0.0.1:1")
-                .doesNotContain("removed");
+        assertNoMember(true, false, "127.0.0.1:9");
 
         group.addLearner(group.members.self());
         look(1);
@@ -161,9 +153,14 @@ class MembershipWatchTest {
     void aNodeWithoutARecordOfItsAddressNamesBothCauses() {
         group.removeVoter(group.members.self());
         look(3);
+        assertNoMember(false, false, "");
+    }
+
+    private void assertNoMember(boolean byLeader, boolean keptAddress, String formerAddress) {
+        List<String> configuration =
+                group.members.addresses().stream().map(Object::toString).toList();
         assertThat(troubles.lines())
-                .singleElement()
-                .asString()
-                .contains("either its address changed or it was removed");
+                .containsExactly(troubles.line(new Trouble.NoMember(
+                        "n1", "127.0.0.1:1", byLeader, keptAddress, formerAddress, configuration)));
     }
 }

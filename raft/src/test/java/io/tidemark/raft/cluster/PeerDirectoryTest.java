@@ -13,6 +13,7 @@ import io.tidemark.raft.rpc.PeerStateRequest;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.raft.start.OldPeerException;
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.storage.ConfigurationHistory;
 import io.tidemark.testkit.OwnThread;
 import java.time.Duration;
@@ -57,7 +58,7 @@ class PeerDirectoryTest {
                             .hasMessageContainingAll("node=n2", "Upgrade all nodes to 0.8.0 first"));
             Configuration both = new Configuration(List.of(members.self(), new PeerId(asked.address(), 0)));
             members.follow(() -> Optional.of(new ConfigurationHistory.Entry(1, both)));
-            assertThat(peers.releaseWarning()).get().asString().contains("node=n2");
+            assertThat(peers.releaseWarning()).contains(new Trouble.OldPeer("n2"));
 
             state.withTableLimits(1, 1);
             await().atMost(PATIENCE)

@@ -4,6 +4,7 @@ import static io.tidemark.raft.cluster.StalledFollowers.CHECKS_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.raft.cluster.StalledFollowers.Lagging;
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,9 @@ class StalledFollowersTest {
             check(1, new Lagging("n2", second), new Lagging("n3", 7));
         }
         assertThat(watch.count()).isEqualTo(1);
-        assertThat(troubles.lines()).singleElement().asString().contains("[n3]", "no progress");
+        assertThat(troubles.lines())
+                .containsExactly(
+                        troubles.line(new Trouble.FollowersStalled(List.of("n3"), StalledFollowers.CHECKS_MAX)));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.TestSettings;
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -29,9 +30,7 @@ class ListenAddressTest {
     void ownNameOnLoopbackRaisesAWarningIfAMemberIsElsewhere() throws Exception {
         assertThat(await("n1.test", "127.0.1.1", ELSEWHERE)).isEqualTo(new BindAddress("127.0.1.1", 10_912));
         assertThat(troubles.lines())
-                .singleElement()
-                .asString()
-                .contains("n1.test resolves to the loopback address 127.0.1.1", "[n2]", "raftListenAddress");
+                .containsExactly(troubles.line(new Trouble.LoopbackName("n1.test", "127.0.1.1", List.of("n2"))));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.tidemark.raft.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.raft.start.Trouble;
 import io.tidemark.raft.start.Troubles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,9 +23,8 @@ class LateFileWatchTest {
         watch.fileIsCurrent();
         pass(Duration.ofSeconds(5));
         assertThat(troubles.lines())
-                .singleElement()
-                .asString()
-                .contains("consumerOffset.json is replaced more than 2 s late", "flushConsumerOffsetInterval=5000");
+                .containsExactly(troubles.line(new Trouble.LateFile(
+                        Path.of("consumerOffset.json"), Duration.ofSeconds(5), Duration.ofSeconds(2))));
 
         watch.fileIsCurrent();
         assertThat(troubles.lines()).isEmpty();

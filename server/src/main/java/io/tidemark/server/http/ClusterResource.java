@@ -1,6 +1,6 @@
 package io.tidemark.server.http;
 
-import io.tidemark.core.text.NodeWarnings;
+import io.tidemark.core.protocol.WarningCode;
 import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;
@@ -104,7 +104,8 @@ final class ClusterResource implements HttpResource {
                 0,
                 others.values().stream().mapToLong(peer -> -peer.behind()).max().orElse(0));
         StoreFigures.Peer leader = others.get(status.leaderId());
-        List<String> stalled = NodeWarnings.stalledFollowersIn(leader == null ? status.troubles() : leader.troubles());
+        List<String> stalled =
+                WarningCode.FOLLOWERS_STALLED.nodesIn(leader == null ? status.troubles() : leader.troubles());
         List<Member> members = new ArrayList<>();
         for (StoreStatus.Member member : status.members()) {
             StoreFigures.Peer peer = others.get(member.nodeId());
@@ -145,9 +146,9 @@ final class ClusterResource implements HttpResource {
             List<String> trouble,
             List<String> stalledFollowers) {
         LogState log = LogState.OK;
-        if (NodeWarnings.isLogDiskFull(trouble)) {
+        if (WarningCode.LOG_FULL.isIn(trouble)) {
             log = LogState.FULL;
-        } else if (NodeWarnings.isLogStalled(trouble) || stalledFollowers.contains(member.nodeId())) {
+        } else if (WarningCode.LOG_STALLED.isIn(trouble) || stalledFollowers.contains(member.nodeId())) {
             log = LogState.STALLED;
         }
         return new Member(

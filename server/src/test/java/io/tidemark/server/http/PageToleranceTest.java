@@ -2,13 +2,15 @@ package io.tidemark.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.core.text.NodeWarnings;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.StoreFigures.Peer;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.StoreStatus.Member;
+import io.tidemark.raft.start.Trouble;
+import io.tidemark.server.TroubleWording;
 import io.tidemark.table.TableSummary;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,13 +21,17 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PageToleranceTest extends PageInBrowser {
 
-    private static final String FULL = NodeWarnings.logDiskFull(16, "/log");
-    private static final String STALLED = NodeWarnings.logStalled("/log");
+    private static final Path LOG = Path.of("/log");
+    private static final String FULL = TroubleWording.line(new Trouble.LogDiskFull(LOG, 16));
+    private static final String STALLED = TroubleWording.line(new Trouble.LogStalled(LOG));
     private static final String MAY_STOP = "the loss of one may stop Tidemark from saving offsets";
 
     @Test
     void aWarningBeforeADiskIsFullCostsNoTolerance() throws Exception {
-        showCluster(List.of(), peer("n2", "FOLLOWER", 0, NodeWarnings.logDiskFilling(1 << 29, 16, "/log")), healthy());
+        showCluster(
+                List.of(),
+                peer("n2", "FOLLOWER", 0, TroubleWording.line(new Trouble.LogDiskFilling(LOG, 16, 1 << 29))),
+                healthy());
 
         browser.awaitText("#summary", "tolerates the loss of 1 node");
         browser.awaitText("#verdict", "512 MiB are free");
@@ -41,7 +47,10 @@ class PageToleranceTest extends PageInBrowser {
             showCluster(List.of(), sick, healthy());
             browser.awaitText("#summary", MAY_STOP);
         }
-        showCluster(List.of(NodeWarnings.stalledFollowers(List.of("n2"), 30)), peer("n2", "FOLLOWER", 1), healthy());
+        showCluster(
+                List.of(TroubleWording.line(new Trouble.FollowersStalled(List.of("n2"), 30))),
+                peer("n2", "FOLLOWER", 1),
+                healthy());
         browser.awaitText("#summary", MAY_STOP);
     }
 
