@@ -111,6 +111,11 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         }
     }
 
+    /** Returns the subscriber that was created while the store {@linkplain #open opened}. */
+    public <S extends EntrySubscriber> S subscriber(Class<S> kind) {
+        return kind.cast(parts.subscriber);
+    }
+
     /**
      * Reports a restore or recovery that ran while this node was stopped, unless it was already reported. The record
      * counts as reported once the listener returns.

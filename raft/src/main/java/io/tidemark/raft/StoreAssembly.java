@@ -1,6 +1,4 @@
 package io.tidemark.raft;
-import io.tidemark.raft.start.Trouble;
-import io.tidemark.raft.start.Troubles;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -54,6 +52,8 @@ import io.tidemark.raft.snapshot.NodeSnapshots;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.StartFault;
 import io.tidemark.raft.start.StoreStartException;
+import io.tidemark.raft.start.Trouble;
+import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.DiskSpace;
 import io.tidemark.raft.thread.ResourceStack;
@@ -118,6 +118,7 @@ final class StoreAssembly {
     final PeerChannels channels;
     final NodeAdministration administration;
     final NodeSnapshots snapshots;
+    final EntrySubscriber subscriber;
     final EntryEffects effects;
     final OffsetStateMachine stateMachine;
 
@@ -126,7 +127,6 @@ final class StoreAssembly {
 
     private final StoreSettings settings;
     private final StoreHost host;
-    private final EntrySubscriber subscriber;
     private final DeferredFaults faults;
     private final StartFault startFault = new StartFault();
     private final NodeStorage storage;

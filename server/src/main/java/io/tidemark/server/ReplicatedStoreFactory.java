@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,13 +48,11 @@ final class ReplicatedStoreFactory implements StoreFactory {
         NodeStorage storage = Objects.requireNonNull(prepared, "prepare was not called");
         prepared = null;
         try {
-            CompletableFuture<NodeHistory> history = new CompletableFuture<>();
-            ReplicatedOffsetStore store = ReplicatedOffsetStore.open(settings.store(), host, storage, source -> {
-                history.complete(NodeHistory.of(settings.history(), source));
-                return history.join();
-            });
+            ReplicatedOffsetStore store = ReplicatedOffsetStore.open(
+                    settings.store(), host, storage, source -> NodeHistory.of(settings.history(), source));
             auditBootstrap(store, new LogFileWatch(host.troubles()));
-            return new StoreFactory.OpenStore(store, history.join(), Optional.of(store.peers()), store::close);
+            return new StoreFactory.OpenStore(
+                    store, store.subscriber(NodeHistory.class), Optional.of(store.peers()), store::close);
         } catch (StartCancelledException e) {
             throw new InterruptedException(e.getMessage());
         } catch (NodeWipedException e) {
