@@ -12,6 +12,8 @@ public final class SiteAddresses implements Scenario {
 
     private static final String OWN = "192.0.2.1";
     private static final String PUBLIC = "198.51.100.1";
+    private static final String UNINSTALL =
+            "systemctl disable --now tidemark@n1; rm -r /etc/tidemark /var/lib/tidemark\n";
 
     @Override
     public String name() {
@@ -33,13 +35,12 @@ public final class SiteAddresses implements Scenario {
         host.run("""
             tar -xzf tidemark-*.tar.gz --strip-components=1
             ip link set lo up
-            ip address add %s/32 dev lo
             echo '127.0.1.1 tm1' >>/etc/hosts
             mkdir /run/{upper,work}
             mount -t overlay overlay -o lowerdir=/usr/bin,upperdir=/run/upper,workdir=/run/work /usr/bin
             bin/site named --nodes tm1 --brokers a
             bin/site translated --nodes %s --brokers a
-            """.formatted(OWN, PUBLIC));
+            """.formatted(PUBLIC));
         Report report = stage.report();
         report.check("another host's address is refused, and nothing is installed", () -> {
             requireText(host.run("! translated/n1/install"), "--translated");
@@ -50,6 +51,10 @@ public final class SiteAddresses implements Scenario {
                     host.run("cp -a named/n1 .; echo positionsMax=many >>n1/n1.conf; ! n1/install"), "positionsMax");
             host.run("! systemctl is-enabled tidemark@n1");
         });
+        report.check(
+                "a name for loopback works on a host without a network",
+                () -> requireText(host.run("named/n1/install"), "n1 is running"));
+        host.run(UNINSTALL + "ip address add " + OWN + "/32 dev lo");
         report.check("a name for 127.0.1.1 is reachable, and Red Hat's sudo finds the command", () -> {
             requireText(
                     host.run("named/n1/install; PATH=/usr/sbin:/usr/bin tidemark cluster form --execute"),
@@ -57,10 +62,18 @@ public final class SiteAddresses implements Scenario {
             host.run("for port in 7911 7912 7913; do : </dev/tcp/" + OWN + "/$port; done");
         });
         report.check(
+                "settings for NAT that were written by hand need no flag",
+                () -> requireText(host.run(UNINSTALL + """
+            ip address add 192.0.2.2/32 dev lo
+            cp -a translated/n1 by-hand
+            sed -i -E 's/^(listen|http)Address=.*/\\1Address = 192.0.2.2/' by-hand/n1.conf
+            echo 'raftListenAddress = 192.0.2.2' >>by-hand/n1.conf
+            by-hand/install
+            """), "n1 is running"));
+        report.check(
                 "a node is reachable behind a translated address, also after its next installation",
-                () -> host.run("""
-            systemctl disable --now tidemark@n1
-            rm -r /etc/tidemark /var/lib/tidemark
+                () -> host.run(UNINSTALL + """
+            ip address delete 192.0.2.2/32 dev lo
             ip route add default dev lo
             nft 'add table nat; add chain nat out { type nat hook output priority 0; }; add rule nat out ip daddr %s dnat %s'
             translated/n1/install --translated
