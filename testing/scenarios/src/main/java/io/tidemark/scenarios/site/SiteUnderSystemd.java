@@ -46,11 +46,13 @@ public final class SiteUnderSystemd implements Scenario {
         report.check("a browser opens the page once it trusts the CA", () -> openPage(hosts, page));
         report.check("a new account and new certificates need no restart", () -> change(hosts, page));
         report.check("a wrong or old directory, and a colleague's account, are refused", () -> mistake(hosts));
+        report.check("root gets a person's account, with a warning", () -> replaceAccount(hosts));
         report.check("a removed person's secrets end", () -> removePerson(hosts, page));
         report.check("an upgrade that would cost the majority is refused", () -> keepMajority(hosts));
         report.check("nodes return after kill -9 and after a reboot", () -> crash(hosts));
         report.check("a node of the previous release is upgraded", () -> upgrade(hosts));
         report.check("the timer's backups are limited, and show in the metrics", () -> backUp(hosts));
+        report.check("the timer keeps a backup that it cannot read, and says why", () -> backUpByHand(hosts));
         report.check("the latest backup restores a lost cluster", () -> restore(hosts));
         requireEqual("the blocks that did not run", page.remaining(), List.of());
     }
@@ -102,6 +104,15 @@ public final class SiteUnderSystemd implements Scenario {
         requireText(hosts.desk().run("useradd -m bob; ! SUDO_USER=bob site/operator-alice/install"), "--user");
     }
 
+    private static void replaceAccount(Hosts hosts) {
+        Host node = hosts.node(2);
+        node.receive(hosts.written("operator-alice"));
+        requireText(node.run("operator-alice/install"), "replaces the account ops");
+        node.run("rm -r ~/.config/tidemark; useradd -m alice");
+        requireText(node.run("operator-alice/install"), "has a user alice");
+        node.run("grep -x alice ~/.config/tidemark/account; rm -r ~/.config/tidemark; n2/install");
+    }
+
     private static void removePerson(Hosts hosts, Recipe page) {
         String read = hosts.localize(
                 "curl -so /dev/null -w '%{http_code}' --cacert left/ca.crt -u monitor:$(<left/monitor.secret) https://10.0.0.3:7913/metrics");
@@ -149,11 +160,12 @@ public final class SiteUnderSystemd implements Scenario {
 
     private static void backUp(Hosts hosts) {
         hosts.desk().run("""
-        mkdir -p /var/backups/tidemark
-        site/operator/install
-        tidemark backup /var/backups/tidemark/notes.json
-        for minute in {10..59}; do cp /var/backups/tidemark/{notes,offsets-20200101T00${minute}00Z}.json; done
         site/operator/install --backups
+        tidemark backup /var/backups/tidemark/notes.json
+        for minute in {10..59}; do
+            install -o tidemark -m 600 /var/backups/tidemark/{notes,offsets-20200101T00${minute}00Z}.json
+        done
+        systemctl start tidemark-backup
         systemctl is-active tidemark-backup.timer
         """);
         requireEqual("48 backups and another file", hosts.desk().run("ls /var/backups/tidemark | wc -l"), "49");
@@ -162,6 +174,14 @@ public final class SiteUnderSystemd implements Scenario {
         curl -fsS --cacert ca.crt -u monitor:$(<monitor.secret) https://10.0.0.{1,2,3}:7913/metrics |
             grep '^tidemark_backup_timestamp_seconds [1-9]'
         """));
+    }
+
+    /** Only root can read the backup that root takes, so the service cannot tell whose it is. */
+    private static void backUpByHand(Hosts hosts) {
+        hosts.desk().run("tidemark backup /var/backups/tidemark/offsets-20190101T000000Z.json");
+        hosts.desk().run("systemctl start tidemark-backup");
+        hosts.desk().await("journalctl -o cat -u tidemark-backup | grep 'no permission for .*20190101T000000Z.json'");
+        requireEqual("root's backup beside them", hosts.desk().run("ls /var/backups/tidemark | wc -l"), "50");
     }
 
     private static void restore(Hosts hosts) throws IOException {
