@@ -163,7 +163,8 @@ final class ResetOracle {
         boolean isStale = reset != null && !reset.isOver && !reset.descendants.contains(offset);
         hadOutage |= broker.isSlave() && (isStale || (reset != null && !reset.hadMaster));
         if (reset != null && isStale && isSettled()) {
-            failUnlessShared(reset,
+            failUnlessShared(
+                    reset,
                     Violation.Kind.RESET_NOT_FOLLOWED,
                     position + " starts at " + offset + ", which is from before the reset to " + reset.target);
         }
@@ -178,6 +179,8 @@ final class ResetOracle {
             reset.wasToldLate = true;
             if (reset.takenOn != null) {
                 exempt(reset, ResetExemption.OLD_COMMIT_AFTER_RESTART);
+            } else if (unloaded != null && offset != reset.target) {
+                exempt(reset, ResetExemption.RESTART_WITHOUT_TIDEMARK);
             }
         }
         return new Offset(offset, reset != null && reset.descendants.contains(offset) ? reset.id : 0);
@@ -235,6 +238,7 @@ final class ResetOracle {
         }
         ResetStatements statements = reset.statements;
         boolean isAtTarget = from.value() == reset.target;
+        queue.before = queue.hasSought ? null : queue.before;
         boolean passes = hasPassed(reset, queue, from, broker) && statements.hasFetchedBefore;
         statements.hasPassed |= passes;
         boolean wasUnseen = consumer.prefersSlave || !consumer.isRegistered();
@@ -341,7 +345,8 @@ final class ResetOracle {
                 return;
             }
             if (commit.isDurable) {
-                failUnlessShared(reset,
+                failUnlessShared(
+                        reset,
                         Violation.Kind.STALE_RESET,
                         position + " returns to " + offset + ", although it has committed " + commit.offset);
             }
@@ -477,7 +482,8 @@ final class ResetOracle {
                     && queue.next != null
                     && queue.next.reset() != reset.id
                     && queue.next.value() != reset.target) {
-                failUnlessShared(reset,
+                failUnlessShared(
+                        reset,
                         Violation.Kind.RESET_NOT_FOLLOWED,
                         consumer + " has not followed the reset of " + queue.position + ", and nothing reports that");
             }

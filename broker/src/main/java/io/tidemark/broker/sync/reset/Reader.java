@@ -58,6 +58,9 @@ final class Reader {
 
     private long ownMax = NONE;
 
+    /** When the client, while behind, has passed the target by itself. Telling it does not prolong the doubt. */
+    private @Nullable Long passedNanos;
+
     /** Whether the client was last told with request 220, and not with a redirected pull, and whether it has handled one. */
     private boolean wasSentRequest;
 
@@ -97,11 +100,10 @@ final class Reader {
     boolean commit(Sender sender, long offset) {
         boolean mayHandleRequest = !sender.waits && mayHandleRequest(offset);
         boolean consumes = asker != Sender.Kind.BYSTANDER || sender.chooses() || puller.chooses();
-        Long readNanos = state.readNanos;
         if (asked != NONE && offset >= asked && consumes && state.whyBehind() != null) {
             // It pulls from a slave, or not at all.
             start();
-        } else if (readNanos != null && reset.now() - readNanos >= DOUBT_NANOS && state.mayHaveReached(offset)) {
+        } else if ((isDoubtOver(passedNanos) || isDoubtOver(state.readNanos)) && state.mayHaveReached(offset)) {
             pass(offset);
             state = new Current();
         }
@@ -110,6 +112,10 @@ final class Reader {
         committed = offset;
         see(offset, offset != reset.target);
         return isProgress && !mayHandleRequest;
+    }
+
+    private boolean isDoubtOver(@Nullable Long beganNanos) {
+        return beganNanos != null && reset.now() - beganNanos >= DOUBT_NANOS;
     }
 
     /**
@@ -123,10 +129,14 @@ final class Reader {
     /** A client that is behind reads beyond the target once it has passed it by itself. */
     private void see(long offset, boolean isRead) {
         seenNanos = reset.now();
-        if (state.whyBehind() != null) {
-            ownMin = Math.min(ownMin, offset);
-            ownMax = Math.max(ownMax, offset);
-            state.reads(isRead && ownMin < reset.target && offset >= reset.target);
+        if (state.whyBehind() == null) {
+            passedNanos = null;
+            return;
+        }
+        ownMin = Math.min(ownMin, offset);
+        ownMax = Math.max(ownMax, offset);
+        if (passedNanos == null && isRead && ownMin <= reset.target && offset >= reset.target && offset > ownMin) {
+            passedNanos = reset.now();
         }
     }
 
@@ -158,7 +168,7 @@ final class Reader {
         ownMax = Math.max(ownMax, later.ownMax);
         // Before its heartbeat, it could not be told.
         state.sinceNanos = isUntold() ? reset.now() : state.sinceNanos;
-        state.readNanos = state.readNanos == null && reset.waits() ? later.state.readNanos : state.readNanos;
+        passedNanos = passedNanos == null && state.whyBehind() != null ? later.passedNanos : passedNanos;
         if (later.asked != NONE) {
             query(Sender.ofQuery(client), later.asked);
         }
@@ -172,6 +182,7 @@ final class Reader {
             // A second request would only make it pause again.
             reset = next;
             ownMin = Long.MAX_VALUE;
+            passedNanos = null;
             state = new Told(next.target);
             return this;
         }
@@ -272,8 +283,6 @@ final class Reader {
             if (sender.mayChoose() ? reset.isForced() : mustTell) {
                 wasSentRequest = false;
                 state = new Told(resume);
-                // A redirection does not prolong the doubt about a client that has passed the target.
-                state.readNanos = reset.waits() ? readNanos : null;
                 return resume;
             }
             firstPull = firstPull == NONE ? offset : firstPull;
@@ -395,7 +404,7 @@ final class Reader {
         @Override
         boolean mayHaveReached(long offset) {
             return offset >= reset.target
-&& (offset != committed || offset <= Math.max(pulledTo, reset.queue.served()));
+                    && (offset != committed || offset <= Math.max(pulledTo, reset.queue.served()));
         }
     }
 
