@@ -42,7 +42,6 @@ final class Doubts {
             return Exemption.LOG_LACKS_CHECKPOINT;
         }
         if (beganEmpty(broker, List.of(position))
-                && !hasOverwrittenReset(broker, position)
                 && broker.tables.twin(position).id() == 0) {
             // Any offset is later than none.
             return null;
@@ -66,7 +65,7 @@ final class Doubts {
             if (Math.max(ancestry.mergedAt, later == null ? 0 : later.id()) < contestedAt(queue)) {
                 return Exemption.FORKED_TABLE;
             }
-            if (later == null && (!storedResets.containsAll(own.resets()) || hasOverwrittenReset(broker, queue))) {
+            if ((later == null && !storedResets.containsAll(own.resets())) || hasOverwrittenReset(broker, queue)) {
                 return Exemption.UNSENT_RESET;
             }
             if (!precedes(broker)
