@@ -47,12 +47,11 @@ class SimulationTest {
     /** Returns where the search starts. An outdated value only makes it slower. */
     private static long likelySeed(Setup.Bug bug) {
         return switch (bug) {
-            case LOG_NOT_COMPARED -> 85;
-            case REPLACED_FILE_IGNORED -> 866;
-            case SAVE_NOT_ANNOUNCED -> 20;
-            case CLAMP_SAVED -> 400;
-            case REPLACED_DELAY_FILE_IGNORED -> 574;
-            case RISK_IGNORED -> 758;
+            case LOG_NOT_COMPARED -> 151;
+            case REPLACED_FILE_IGNORED -> 1_001;
+            case CLAMP_SAVED -> 165;
+            case REPLACED_DELAY_FILE_IGNORED -> 73;
+            case RISK_IGNORED -> 470;
             default -> 0;
         };
     }
