@@ -65,7 +65,8 @@ final class Doubts {
             if (Math.max(ancestry.mergedAt, later == null ? 0 : later.id()) < contestedAt(queue)) {
                 return Exemption.FORKED_TABLE;
             }
-            if ((later == null && !storedResets.containsAll(own.resets())) || hasOverwrittenReset(broker, queue)) {
+            if ((later == null && !storedResets.containsAll(own.resets()))
+                    || hasOverwrittenReset(broker, queue, later == null ? own : Move.later(own, later))) {
                 return Exemption.UNSENT_RESET;
             }
             if (!precedes(broker)
@@ -82,13 +83,15 @@ final class Doubts {
     /**
      * Whether the table stands at a reset that its twin has lost, and that another master may have overwritten in Tidemark since. A reset
      * can reach Tidemark, and from there the table, before it must.
+     *
+     * @param last the last move that is known to be later than all of the table's other resets
      */
-    private boolean hasOverwrittenReset(SimulatedBroker broker, Position position) {
+    private boolean hasOverwrittenReset(SimulatedBroker broker, Position position, Move last) {
         Long own = Tables.get(broker.tables.own, position);
         int loadedAt = broker.tables.ancestry.loadedAt;
         return loadedAt < forkedAt
                 && world.oracle
-                        .movesAfter(position, broker.tables.twin(position).id())
+                        .movesAfter(position, last.id())
                         .anyMatch(move -> move.kind() == Move.Kind.RESET
                                 && move.id() < loadedAt
                                 && !storedResets.contains(move.id())

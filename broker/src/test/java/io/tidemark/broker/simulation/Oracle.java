@@ -109,8 +109,20 @@ final class Oracle {
                 throw resets.explain(start, e);
             }
         }
-        broker.tables.twin.put(position, start.twinMove().after(owed.resets()));
+        broker.tables.twin.put(position, start.twinMove().after(owed.resets()).after(earlyResets(start, owed)));
         return start;
+    }
+
+    /** Returns the ids of the resets at which a consumer starts, although its twin has lost them and Tidemark need not have had them. */
+    private List<Integer> earlyResets(Start start, Move owed) {
+        Move twin = start.twinMove();
+        if (Objects.equals(start.offset(), twin.offset()) || Objects.equals(start.offset(), owed.offset())) {
+            return List.of();
+        }
+        return movesAfter(start.position(), Math.max(twin.id(), owed.id()))
+                .filter(move -> move.kind() == Move.Kind.RESET && Objects.equals(move.offset(), start.offset()))
+                .map(Move::id)
+                .toList();
     }
 
     private void checkProtection(Start start, Move owed, @Nullable Exemption exemption) {
