@@ -40,6 +40,25 @@ class TypedInputTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"--shift -1", "--to-offset 5"})
+    void aResetDoesNotLeaveOutAQueueThatWasNamed(String target) {
+        node.with("broker-b", "orders", "shipping", 0, 100).with("broker-c", "orders", "shipping", 0, 100);
+        var before = Map.copyOf(node.table());
+
+        CommandRun result = node.run("offsets reset -g shipping -t orders -q 0,7 --execute " + target);
+
+        assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(result.err()).contains("no position for --queue 7");
+        assertThat(node.table()).isEqualTo(before);
+    }
+
+    @Test
+    void aSetOfAMistypedGroupSuggestsTheGroup() {
+        assertThat(node.run("offsets set -g biling -t orders -q 0 --offset 5").err())
+                .contains("Did you mean the group billing?");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"3-0", "0-", "0-65536", "0-99999999999", "1-2-3", "-1"})
     void badRangeIsNamed(String range) {
         CommandRun result = node.run("offsets get --group g --topic t --queue=" + range);

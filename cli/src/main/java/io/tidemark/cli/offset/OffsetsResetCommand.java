@@ -126,6 +126,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
                         "there is no such position. 'tidemark groups describe' lists a group's positions. "
                                 + "To create positions, use --topic with --to-earliest or --to-latest, or name them with --broker, --topic and --queue.");
             }
+            queues.requireEachIn(plan);
             if (!hasSeveralGroups() && plan.moves().size() > CommitOffsetsBody.POSITIONS_MAX) {
                 throw new CommandFailedException(
                         ExitCode.FAILED,

@@ -6,6 +6,7 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.OperationOptions;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PlannedMove;
@@ -90,6 +91,7 @@ final class OffsetsSetCommand implements Callable<Integer> {
             brokers.report(terminal);
             QueueBounds bounds = new QueueBounds(client, terminal, brokers, plan);
             bounds.warn();
+            GroupSuggestion.offerForNew(client, terminal, plan);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
             if (plans.approves(terminal, plan.within(bounds), brokers)) {
                 long revision = operation.set(plan.wanted());

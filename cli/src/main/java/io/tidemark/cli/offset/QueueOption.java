@@ -1,5 +1,9 @@
 package io.tidemark.cli.offset;
 
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.core.text.Words;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +28,19 @@ final class QueueOption {
                 .flatMap(range ->
                         IntStream.rangeClosed(range.first(), range.last()).boxed())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Fails when a plan leaves out one of the named queues. */
+    void requireEachIn(ChangePlan plan) throws CommandFailedException {
+        Set<Integer> missing = queues();
+        plan.moves().forEach(move -> missing.remove(move.key().queueId()));
+        if (!missing.isEmpty()) {
+            throw new CommandFailedException(
+                    ExitCode.NOT_FOUND,
+                    "the plan has no position for --queue "
+                            + Words.some(missing.stream().map(String::valueOf).toList())
+                            + ". Nothing was changed. 'tidemark groups describe' lists a group's queues.");
+        }
     }
 
     /** Fails when queues are named without their topic. */
