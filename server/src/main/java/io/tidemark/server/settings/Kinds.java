@@ -48,9 +48,10 @@ final class Kinds {
     static final Kind<HostPort> HOST_PORT_KIND =
             new Kind<>("host:port with a reachable host (not 0.0.0.0) and a port of 1 to 65535", Kinds::hostPort);
 
-    static final Kind<Path> PATH_KIND = new Kind<>("a directory", Kinds::path);
+    static final Kind<Path> PATH_KIND = new Kind<>("a directory, written without ~", Kinds::path);
 
-    static final Kind<Optional<Path>> FILE_KIND = new Kind<>("a file path or an empty value", Kinds::file);
+    static final Kind<Optional<Path>> FILE_KIND =
+            new Kind<>("a file path or an empty value, written without ~", Kinds::file);
 
     static final Kind<String> TEXT_KIND = new Kind<>("any text", text -> text);
 
@@ -115,7 +116,7 @@ final class Kinds {
     }
 
     private static Path path(String text) {
-        requireValue(!text.isBlank());
+        requireValue(!text.isBlank() && !text.startsWith("~"));
         return Path.of(text).toAbsolutePath().normalize();
     }
 

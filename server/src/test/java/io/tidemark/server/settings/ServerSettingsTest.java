@@ -172,7 +172,7 @@ class ServerSettingsTest {
                         file + ":10: writeBufferLowBytes=2097152, expected at most writeBufferHighBytes=1048576",
                         file + ":11: colour=blue, expected a key listed in conf/tidemark.conf; the closest is nodeId",
                         file + ": nodeId is missing, expected a name of 1 to 64 letters, digits, '.', '_' or '-'",
-                        file + ": storePathRootDir is missing, expected a directory",
+                        file + ": storePathRootDir is missing, expected a directory, written without ~",
                         "--set: shape=round, expected a key listed in conf/tidemark.conf; the closest is sync");
     }
 
@@ -228,6 +228,7 @@ class ServerSettingsTest {
                     nodeId                  | a/b
                     listenAddress           | a b
                     storePathRootDir        | ''
+                    storePathRootDir        | ~/tidemark
                     tls.server.mode         | on
                     """)
     void badValuesAreRejectedByNameAndValue(String key, String value) throws IOException {
