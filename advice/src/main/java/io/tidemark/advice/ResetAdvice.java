@@ -75,7 +75,11 @@ public final class ResetAdvice {
             return Optional.empty();
         }
         boolean wasAway = queues.stream().anyMatch(queue -> queue.seen() == ResetObservation.CONTINUED_AFTER_LOAD);
+        boolean hasCache = queues.stream().anyMatch(queue -> queue.seen() == ResetObservation.CONTINUED_WITH_CACHE);
         return Optional.of("The reset was followed in " + named(queues) + "." + progress(queues)
+                + (hasCache
+                        ? " A lite pull consumer had already fetched messages before that, and still gives them to its application."
+                        : "")
                 + (wasAway
                         ? " The broker was away after the reset, and cannot tell what the group read meanwhile."
                         : ""));
@@ -177,7 +181,7 @@ public final class ResetAdvice {
                 who + " has pulled from " + target
                         + ", but has not committed the message there. If it still hangs in a message"
                         + " from before the reset, restart the consumer." + ONCE;
-            case CONTINUED, CONTINUED_AFTER_LOAD -> who + " continued from " + target + ".";
+            case CONTINUED, CONTINUED_AFTER_LOAD, CONTINUED_WITH_CACHE -> who + " continued from " + target + ".";
             case SOUGHT ->
                 who + " pulled from " + target + ", and then chose its own offset" + own
                         + ". The broker cannot tell whether it processed the messages before that. To move it, change the application.";
@@ -185,6 +189,10 @@ public final class ResetAdvice {
                 who + " has reached " + target
                         + ", but the broker was away or did not see it jump there, and cannot tell whether"
                         + " it read the messages before.";
+            case OLD_OFFSET ->
+                who + " has fetched the messages again from " + target + ", but keeps committing its old offset" + own
+                        + ". Its application has either finished them, or has not begun. If it hangs in a message, stop the"
+                        + " consumer, reset those queues again, and start it.";
             case ONE_INSTANCE ->
                 who + " continued from " + target
                         + ", but the group broadcasts, so its other instances keep their own offsets."

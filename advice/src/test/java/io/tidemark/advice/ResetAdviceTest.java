@@ -38,6 +38,13 @@ class ResetAdviceTest {
     }
 
     @Test
+    void aSkipNamesTheMessagesThatALitePullConsumerStillDelivers() {
+        assertThat(ResetAdvice.followed(List.of(queue(ResetObservation.CONTINUED_WITH_CACHE, 190, 190, 180L)))
+                        .orElseThrow())
+                .contains("continued from offset 190. A lite pull consumer had already fetched messages before that");
+    }
+
+    @Test
     void theReplaysOfSeveralQueuesAreAdded() {
         List<ResetAdvice.Queue> queues = List.of(
                 queue(ResetObservation.CONTINUED, 163, 100, 200L), queue(ResetObservation.CONTINUED, 90, 50, 70L));

@@ -34,7 +34,11 @@ public enum ResetSign {
     /** An application that chooses its offsets has pulled from another one, and has not committed yet. */
     CHOOSING(15, QueueCause.RESET_WAITING),
     /** An instance of a broadcasting group has pulled from the target. Each of the others has its own offsets. */
-    ONE_INSTANCE(16, null);
+    ONE_INSTANCE(16, null),
+    /** A lite pull consumer has fetched a replay, and keeps committing its old offset. It has finished the replay, or has not begun it. */
+    OLD_OFFSET(17, null),
+    /** A lite pull consumer has continued from a skip's target, but had already fetched messages before it. */
+    CONTINUED_WITH_CACHE(18, QueueCause.RESET_FOLLOWED);
 
     final int code;
 

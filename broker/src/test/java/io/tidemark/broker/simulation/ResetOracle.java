@@ -361,7 +361,8 @@ final class ResetOracle {
             return;
         }
         if (broker.broker().isMaster() && !world.tidemark.isUp() && !broker.hasLoaded()) {
-            unloaded = broker.broker();
+            // Another one has ended in this slice, which passed() must still see.
+            unloaded = unloaded == null ? broker.broker() : unloaded;
         }
         boolean isStored = broker.stored(queue.position) == commit.value();
         world.trace(() ->

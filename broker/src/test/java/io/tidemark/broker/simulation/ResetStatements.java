@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The invariant that each statement about a reset is an observation. It holds what the consumers have done since one reset. */
 final class ResetStatements {
-    private static final Set<ResetSign> FOLLOWED = EnumSet.of(ResetSign.CONTINUED, ResetSign.CONTINUED_AFTER_LOAD);
+    private static final Set<ResetSign> FOLLOWED =
+            EnumSet.of(ResetSign.CONTINUED, ResetSign.CONTINUED_AFTER_LOAD, ResetSign.CONTINUED_WITH_CACHE);
 
     /** Whether a consumer has pulled or popped from the target, or from an offset that descends from it. */
     boolean hasRead;
@@ -40,7 +41,7 @@ final class ResetStatements {
         if ((FOLLOWED.contains(sign) || sign == ResetSign.DRAINING || sign == ResetSign.UNMOVED) && !hasRead) {
             return "no consumer has read from the target";
         }
-        if (sign == ResetSign.CONTINUED && hasPassed && !hasJumped) {
+        if (FOLLOWED.contains(sign) && sign != ResetSign.CONTINUED_AFTER_LOAD && hasPassed && !hasJumped) {
             return "the consumer has read the messages that it was to skip";
         }
         if (FOLLOWED.contains(sign) && broker.equals(leftOn)) {

@@ -143,7 +143,9 @@ final class EnforcedReset extends Reset {
 
     @Override
     void follow(@Nullable Client holder) {
-        become(origin == Origin.LOAD ? ResetSign.CONTINUED_AFTER_LOAD : ResetSign.CONTINUED, holder, from);
+        boolean hasCache = holder != null && holder.style == Client.Style.PULL && from < Math.min(target, reached);
+        ResetSign seen = hasCache ? ResetSign.CONTINUED_WITH_CACHE : ResetSign.CONTINUED;
+        become(origin == Origin.LOAD ? ResetSign.CONTINUED_AFTER_LOAD : seen, holder, from);
     }
 
     void release() {

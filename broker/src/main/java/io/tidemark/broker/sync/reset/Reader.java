@@ -135,7 +135,11 @@ final class Reader {
         }
         ownMin = Math.min(ownMin, offset);
         ownMax = Math.max(ownMax, offset);
-        if (passedNanos == null && isRead && ownMin <= reset.target && offset >= reset.target && offset > ownMin) {
+        // One that has pulled from the target before it could be told has the same offsets as a follower.
+        boolean passes = ownMin < reset.target
+                ? offset >= reset.target
+                : isUntold() && state.firstPull == reset.target && offset > reset.target;
+        if (passedNanos == null && isRead && passes) {
             passedNanos = reset.now();
         }
     }
@@ -218,6 +222,11 @@ final class Reader {
         } else if (state.whyBehind() != null && reset.isFollowed() && offset > reset.queue.stored()) {
             // It may overwrite the progress of the consumer that has followed.
             reset.become(ResetSign.UNSEEN, client, offset);
+        } else if (state instanceof Draining
+                && reset.isFollowed()
+                && offset > reset.target
+                && offset == ((Draining) state).oldCommit) {
+            reset.become(ResetSign.OLD_OFFSET, client, offset);
         }
     }
 
@@ -366,6 +375,9 @@ final class Reader {
     /** The client pulls from the new offset, but has not queried, so it may still commit an old one. A lite pull consumer does that. */
     private final class Draining extends State {
         private final long start;
+
+        /** The client's last commit from before the reset, or else the table's offset then. */
+        private final long oldCommit = committed != NONE ? committed : reset.from;
 
         /** The range in which a commit may be from before the reset, because the client fetches ahead of its application. */
         private final long oldMin;

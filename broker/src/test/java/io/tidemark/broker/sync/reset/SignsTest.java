@@ -70,6 +70,33 @@ class SignsTest extends ResetFixture {
     }
 
     @Test
+    void aLitePullConsumerThatKeepsItsOldOffsetMayNotHaveBegunTheReplay() {
+        Client blocked = lite("blocked");
+        reset(100);
+        pull(blocked, 200);
+        pull(blocked, 100);
+        pulledTo(200);
+        commit(blocked, 200);
+        passSeconds(20);
+
+        assertThat(commit(blocked, 200)).isEqualTo(200);
+        assertThat(sign()).isEqualTo(ResetSign.OLD_OFFSET);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, CONTINUED", "210, CONTINUED_WITH_CACHE"})
+    void aSkipDoesNotEmptyALitePullConsumersCache(long fetchedTo, ResetSign expected) {
+        Client consumer = lite("a");
+        pulledTo(fetchedTo);
+        reset(210);
+        pull(consumer, fetchedTo);
+        pull(consumer, 210);
+
+        assertThat(commit(consumer, 211)).isEqualTo(211);
+        assertThat(sign()).isEqualTo(expected);
+    }
+
+    @Test
     void aSeekAfterTheReplayIsNoLongerAboutTheReset() {
         Client job = lite("job");
         reset(100);

@@ -30,7 +30,9 @@ public enum ResetObservation {
     OWN_OFFSET(13, LOST),
     PASSED(14, LOST),
     CHOOSING(15, WAITING),
-    ONE_INSTANCE(16, UNVERIFIED);
+    ONE_INSTANCE(16, UNVERIFIED),
+    OLD_OFFSET(17, UNVERIFIED),
+    CONTINUED_WITH_CACHE(18, FOLLOWED);
 
     private final int code;
     private final ResetState state;
