@@ -22,6 +22,8 @@ enum ResetExemption {
     UNCONFIRMED_START,
     /** A job that chooses its offsets has read exactly up to a skip's target on a slave or another connection. That looks like a jump. */
     UNSEEN_READS_TO_TARGET,
+    /** A job has read from a slave directly after its seek. The master reports that seek with the offset at which the job returns. */
+    SLAVE_READS_AFTER_SEEK,
     /**
      * Two consumers have read a queue at once, and one has overwritten the other's offset, as on a stock broker. Only an actual violation is
      * counted, and {@link ResetSimulationTest} limits the count.

@@ -259,6 +259,15 @@ final class ResetOracle {
         if (from.value() < reset.target && isKnown) {
             queue.before = new Sighting(reset.id, from.reset(), broker);
         }
+        boolean isTakenForSeek =
+                isKnown && status != null && status.sign == ResetSign.SOUGHT && status.offset == from.value();
+        if (isTakenForSeek
+                && consumer.prefersSlave
+                && !queue.hasSought
+                && !statements.sought.isEmpty()
+                && statements.sought.add(from.value())) {
+            exemptions.merge(ResetExemption.SLAVE_READS_AFTER_SEEK, 1, Integer::sum);
+        }
         Sighting reading = new Sighting(reset.id, reset.id, broker);
         if (queue.hasSought) {
             statements.sought.add(from.value());
