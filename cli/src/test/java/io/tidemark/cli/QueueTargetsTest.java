@@ -174,8 +174,10 @@ class QueueTargetsTest {
         claimed(broker.address().toString(), true);
         readableQueues = 4;
 
-        node.run(RESET + "--queue 3,4 --to-latest");
+        assertThat(node.run(RESET + "--queue 3,4 --to-latest").err()).contains("no position for --queue 4");
+        assertThat(node.table().values()).containsExactly(100L, 100L);
 
+        node.run(RESET + "--queue 3 --to-latest");
         assertThat(node.table().values()).containsExactlyInAnyOrder(100L, 100L, 903L);
     }
 
