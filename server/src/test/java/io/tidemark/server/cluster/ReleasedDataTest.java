@@ -1,6 +1,7 @@
 package io.tidemark.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,12 +11,14 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.testkit.Fixture;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.LocalCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,6 +85,8 @@ class ReleasedDataTest {
 
         Commands.run(restore.toArray(String[]::new));
         node.start();
+        Path pending = DataDirectory.at(node.data()).historyImportFile();
+        await("the import of the history").atMost(ClusterNode.PATIENCE).until(() -> Files.notExists(pending));
 
         assertServes(cluster, fixture);
     }
