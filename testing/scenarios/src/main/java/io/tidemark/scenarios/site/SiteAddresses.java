@@ -91,6 +91,12 @@ public final class SiteAddresses implements Scenario {
         report.check(
                 "a running node gets a lost key back",
                 () -> host.run("cd /etc/tidemark/tls; rm n1.key; ~/translated/n1/install; test -s n1.key"));
+        report.check("an operator's script upgrades a node's host, and says what that means", () -> {
+            host.run("ln -s $(readlink /opt/tidemark) /opt/new; cp -al /opt/new/ /opt/tidemark-0.0.1");
+            host.run("ln -sfn tidemark-0.0.1 /opt/tidemark");
+            requireText(host.run("translated/operator/install --upgrade"), "next restart");
+            host.run("test /opt/tidemark -ef /opt/new");
+        });
         report.check("neither an invalid setting nor a truncated key reaches a running node", () -> {
             requireText(
                     host.run("cp -a translated/n1 typo; echo connectionsMax=5k >>typo/n1.conf; ! typo/install"),
