@@ -82,7 +82,7 @@ public final class ConsumerWarnings {
             terminal.say("Warning: lite pull or other pull consumers of " + Words.some(List.copyOf(pulling))
                     + " are running. They have prefetched messages and commit late, so if one is restarted within about 20 s,"
                     + " the broker cannot know whether the application has taken the reset. Before a restart, wait until"
-                    + " 'tidemark groups describe' says that the reset was followed, or stop the group first. An application that"
+                    + " 'tidemark groups describe' no longer says that the reset is waiting, or stop the group first. An application that"
                     + " chooses its own offsets, with seek or assign, does not follow a reset.");
         }
     }
