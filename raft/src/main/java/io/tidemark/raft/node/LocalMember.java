@@ -14,7 +14,6 @@ import io.tidemark.raft.cluster.Members;
 import io.tidemark.raft.identity.Membership;
 import io.tidemark.raft.read.ReadIndexListener;
 import io.tidemark.raft.rpc.PeerNodeOptions;
-import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -75,14 +74,10 @@ public final class LocalMember implements AutoCloseable {
         return started;
     }
 
-    /**
-     * Registers a pool that never rejects a task. JRaft's default pool rejects under load, and a rejected wake-up stops
-     * replication to a peer permanently (sofa-jraft #1271). JRaft keeps the pool for the life of the process, and every
-     * member of the group in this process shares it.
-     */
+    /** JRaft keeps the pool for the life of the process, and every member of the group in this process shares it. */
     private void registerClosurePool() {
         try {
-            ThreadPoolsFactory.registerThreadPool(groupId, Threads.pool("tidemark-jraft-closures", 4));
+            ThreadPoolsFactory.registerThreadPool(groupId, new ClosurePool());
         } catch (IllegalArgumentException e) {
             LOG.debug("the group's pool is already registered", e);
         }

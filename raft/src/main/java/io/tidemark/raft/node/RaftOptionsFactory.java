@@ -12,6 +12,9 @@ public final class RaftOptionsFactory {
 
     private static final int KIB = 1024;
 
+    /** An idle follower learns of the last commit from a heartbeat, so a long election timeout does not slow them down. */
+    private static final int HEARTBEAT_MILLIS = 100;
+
     private RaftOptionsFactory() {}
 
     /**
@@ -48,6 +51,8 @@ public final class RaftOptionsFactory {
         // The vote and the term are fsynced even when the log is not: a forgotten vote elects two leaders.
         options.setSyncMeta(true);
         options.setMaxElectionDelayMs(settings.electionJitterMillis());
+        // Heartbeats are most of an idle node's work. A follower must get three in each election timeout.
+        options.setElectionHeartbeatFactor(Math.max(3, settings.electionTimeoutMillis() / HEARTBEAT_MILLIS));
         options.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
         // A follower that is far behind must not slow down the heartbeats of a ReadIndex (sofa-jraft #1232).
         options.setMaxReadIndexLag(2000);

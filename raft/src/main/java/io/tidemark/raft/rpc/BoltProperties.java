@@ -1,5 +1,7 @@
 package io.tidemark.raft.rpc;
 
+import java.util.List;
+
 /**
  * Sets system properties for bolt and JRaft. Must run before their classes are loaded, because they read the properties
  * only once. Values from the command line take precedence.
@@ -23,6 +25,12 @@ public final class BoltProperties {
         // bolt's two own pools serve only pings and the heartbeats of idle connections. Each of those would add a
         // thread, up to 40.
         setDefault("bolt.tp.min", "2");
+        // By default, each timer has a thread for each CPU, and the heartbeats' scheduler three. They all wake up in
+        // turn.
+        for (String timer : List.of("election_timer", "vote_timer", "step_down_timer", "snapshot_timer")) {
+            setDefault("jraft.timer.global_" + timer + "_workers", "1");
+        }
+        setDefault("jraft.timer.global_scheduler_workers", "2");
         // Sends bolt's log to the node's logger instead of to files under the home directory.
         setDefault("sofa.middleware.log.disable", "true");
     }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class OneProbeRpcClient implements RpcClient {
 
     /**
-     * Much longer than the heartbeat interval (a tenth of the election timeout), at which failed probes are repeated.
+     * Much longer than the heartbeat interval, at which failed probes are repeated.
      */
     static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -1,7 +1,5 @@
 package io.tidemark.raft.rpc;
 
-import static com.alipay.remoting.InvokeContext.BOLT_CRC_SWITCH;
-
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.DefaultConnectionManager;
 import com.alipay.remoting.RejectedExecutionPolicy;
@@ -17,7 +15,9 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class PeerClient extends BoltRpcClient {
 
     private final PeerConnector connector;
+    private final PeerCalls calls = new PeerCalls();
+    private final Map<Endpoint, OpenAppends> appends = new ConcurrentHashMap<>();
     private final ElectionTimeout electionTimeout;
     private Duration connectTimeout = Duration.ZERO;
 
@@ -40,7 +42,7 @@ final class PeerClient extends BoltRpcClient {
      */
     PeerClient(PeerNames names, @Nullable PeerTls tls, ElectionTimeout electionTimeout) {
         super(new RpcClient());
-        this.connector = new PeerConnector(getRpcClient(), names);
+        this.connector = new PeerConnector(getRpcClient(), names, calls);
         this.electionTimeout = electionTimeout;
         if (tls != null) {
             tls.secure(this);
@@ -104,10 +106,11 @@ final class PeerClient extends BoltRpcClient {
         if (request instanceof AppendEntriesRequest append && OneProbeRpcClient.isHeartbeat(append)) {
             millis = electionTimeout.millis(2 * millis) / 2;
         }
-        var checksum = new com.alipay.remoting.InvokeContext();
-        checksum.put(BOLT_CRC_SWITCH, true);
+        Call call = request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0
+                ? new Append(endpoint, append, callback)
+                : new Call(request, callback);
         try {
-            getRpcClient().invokeWithCallback(connection, request, checksum, new Call(request, callback), millis);
+            calls.send(connection, request, call, millis);
         } catch (com.alipay.remoting.exception.RemotingException e) {
             throw new RemotingException(e);
         }
@@ -125,10 +128,10 @@ final class PeerClient extends BoltRpcClient {
     }
 
     /** A request in flight. */
-    private final class Call implements RejectionProcessableInvokeCallback {
+    private class Call implements RejectionProcessableInvokeCallback {
         private final long sentNanos = System.nanoTime();
         private final long term;
-        private final InvokeCallback callback;
+        final InvokeCallback callback;
 
         Call(Object request, InvokeCallback callback) {
             this.term = request instanceof AppendEntriesRequest append ? append.getTerm() : 0;
@@ -140,12 +143,16 @@ final class PeerClient extends BoltRpcClient {
             if (result instanceof AppendEntriesResponse) {
                 electionTimeout.followerResponded(term, sentNanos);
             }
-            callback.complete(result, null);
+            complete(result, null);
         }
 
         @Override
         public void onException(Throwable failure) {
-            callback.complete(null, failure);
+            complete(null, failure);
+        }
+
+        void complete(@Nullable Object result, @Nullable Throwable failure) {
+            callback.complete(result, failure);
         }
 
         @Override
@@ -156,6 +163,28 @@ final class PeerClient extends BoltRpcClient {
         @Override
         public RejectedExecutionPolicy rejectedExecutionPolicy() {
             return RejectedExecutionPolicy.CALLER_HANDLE_EXCEPTION;
+        }
+    }
+
+    /** A request with entries. Its response is decoded on the event loop, and {@link OpenAppends} decides where it is handled. */
+    private final class Append extends Call {
+        private final OpenAppends open;
+
+        Append(Endpoint follower, AppendEntriesRequest request, InvokeCallback callback) {
+            super(request, callback);
+            this.open = appends.computeIfAbsent(follower, first -> new OpenAppends());
+            open.sent();
+        }
+
+        @Override
+        void complete(@Nullable Object result, @Nullable Throwable failure) {
+            boolean isSuccess = result instanceof AppendEntriesResponse response && response.getSuccess();
+            open.ended(isSuccess, callback.executor(), () -> callback.complete(result, failure));
+        }
+
+        @Override
+        public Executor getExecutor() {
+            return Runnable::run;
         }
     }
 }

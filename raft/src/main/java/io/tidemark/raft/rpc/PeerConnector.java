@@ -13,6 +13,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -44,6 +45,7 @@ final class PeerConnector extends RpcConnectionFactory {
     static final int UNACKNOWLEDGED_MILLIS_MAX = 1_500;
 
     private final PeerNames names;
+    private final PeerCalls calls;
 
     /** The open connections, and those that are being opened. */
     private final Map<Endpoint, Link> links = new ConcurrentHashMap<>();
@@ -56,8 +58,9 @@ final class PeerConnector extends RpcConnectionFactory {
 
     private volatile boolean closed;
 
-    PeerConnector(Configuration bolt, PeerNames names) {
+    PeerConnector(Configuration bolt, PeerNames names, PeerCalls calls) {
         super(new ConcurrentHashMap<>(), bolt);
+        this.calls = calls;
         this.names = names;
         names.addListener((host, addresses) -> links.values().forEach(link -> link.closeIfOutdated(host, addresses)));
     }
@@ -114,8 +117,9 @@ final class PeerConnector extends RpcConnectionFactory {
             try {
                 // The address carries the host's name, against which TLS checks the certificate.
                 address = names.address(peer.getIp(), failed.get(peer));
+                // All connections share the first event loop, so that one wake-up sends an entry to all followers.
                 ChannelFuture connecting = bootstrap
-                        .clone()
+                        .clone((EventLoop) bootstrap.config().group().iterator().next())
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(timeout.toMillis()))
                         .connect(new InetSocketAddress(address, peer.getPort()));
                 // Without a file descriptor, Netty returns a placeholder that cannot be closed.
@@ -152,6 +156,7 @@ final class PeerConnector extends RpcConnectionFactory {
                     ProtocolCode.fromBytes(RpcProtocolV2.PROTOCOL_CODE),
                     RpcProtocolV2.PROTOCOL_VERSION_2,
                     new Url(peer.getIp(), peer.getPort()));
+            calls.keepAlive(created);
             connection = created;
             unreachable.remove(peer);
             opened.complete(created);

@@ -26,9 +26,14 @@ public final class PeerNodeOptions extends NodeOptions {
         return adapting ? rpc.electionTimeout().millis(configured) : configured;
     }
 
+    /**
+     * A leader steps down if a majority has been silent for this long. The silence counts from the last heartbeat, so the pause between
+     * two heartbeats is added. Reads use no lease.
+     */
     @Override
     public int getLeaderLeaseTimeoutMs() {
-        return (int) ((long) getElectionTimeoutMs() * getLeaderLeaseTimeRatio() / 100);
+        int heartbeatMillis = super.getElectionTimeoutMs() / getRaftOptions().getElectionHeartbeatFactor();
+        return (int) (getElectionTimeoutMs() * 8L / 10) + heartbeatMillis;
     }
 
     RaftRpc rpc() {

@@ -115,8 +115,9 @@ public final class DiskSpace implements AutoCloseable {
         }
     }
 
+    /** Does not use {@link Files#getFileStore}, which reads the table of mounts each time. */
     static long usableBytes(Path directory) throws IOException {
-        return Files.getFileStore(directory).getUsableSpace();
+        return directory.toRealPath().toFile().getUsableSpace();
     }
 
     @Override

@@ -28,8 +28,12 @@ final class FileInterval {
         startedNanos -= nanos;
     }
 
-    synchronized boolean isDue(long now) {
-        return now - startedNanos >= intervalNanos - leadNanos;
+    boolean isDue(long now) {
+        return nanosUntilDue(now) <= 0;
+    }
+
+    synchronized long nanosUntilDue(long now) {
+        return intervalNanos - leadNanos - (now - startedNanos);
     }
 
     synchronized void started(long now) {

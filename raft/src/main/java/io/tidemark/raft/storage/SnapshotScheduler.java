@@ -46,7 +46,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     /** For how long snapshots may be left out. */
     private static final Duration LEFT_OUT_MAX = Duration.ofSeconds(30);
 
-    /** The delay between checks whether a requested snapshot may start. */
+    /** The delay between checks whether a snapshot that is due or requested may start. */
     private static final long PAUSE_MILLIS = 10;
 
     private final SnapshotSchedule schedule;
@@ -401,11 +401,17 @@ public final class SnapshotScheduler implements AutoCloseable {
         }
     }
 
+    /** The due time can move forward during a pause, and it passes unused while a snapshot is in flight. */
+    private long pauseNanos() {
+        long dueNanos = interval.nanosUntilDue(nanoTime.getAsLong());
+        return dueNanos <= 0
+                ? TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)
+                : Math.min(dueNanos, schedule.interval().toNanos() / 10);
+    }
+
     private void run() {
-        // Often enough for the shortest useful interval. A check is cheap.
-        long pauseMillis = Math.max(1, Math.min(50, schedule.interval().toMillis() / 4));
         try {
-            while (!closed.await(pauseMillis, TimeUnit.MILLISECONDS)) {
+            while (!closed.await(pauseNanos(), TimeUnit.NANOSECONDS)) {
                 try {
                     Outcome unused = tick();
                 } catch (RuntimeException e) {

@@ -70,6 +70,9 @@ final class VerifiedLogStorage implements LogStorage {
     private @Nullable LogEnd end;
     private LogTail tail = LogTail.none();
 
+    /** The last entry that was appended, unless it was removed. JRaft reads it for each request to a follower, only for its term. */
+    private volatile @Nullable LogEntry appended;
+
     private volatile long firstIndex = 1;
 
     /** The index of the last entry, or 0 if the log is empty. Written by the log thread. */
@@ -231,6 +234,10 @@ final class VerifiedLogStorage implements LogStorage {
             if (log == null || index < 1) {
                 return null;
             }
+            LogEntry last = appended;
+            if (last != null && last.getId().getIndex() == index) {
+                return last;
+            }
             byte[] kept = tail.take(index);
             byte[] bytes = kept != null ? kept : log.entry(index);
             if (bytes == null) {
@@ -272,8 +279,7 @@ final class VerifiedLogStorage implements LogStorage {
         if (entries.isEmpty()) {
             return 0;
         }
-        boolean appended = change("append entries", (openLog, openEnd) -> append(entries, openLog, openEnd));
-        return appended ? entries.size() : 0;
+        return change("append entries", (openLog, openEnd) -> append(entries, openLog, openEnd)) ? entries.size() : 0;
     }
 
     private void append(List<LogEntry> entries, RocksLog openLog, LogEnd openEnd) throws RocksDBException, IOException {
@@ -306,6 +312,7 @@ final class VerifiedLogStorage implements LogStorage {
         openLog.append(first + covered, encoded);
         logged.accept(System.nanoTime() - begunNanos);
         LogEntry last = entries.get(entries.size() - 1);
+        appended = last;
         lastIndex = last.getId().getIndex();
         openEnd.reached(new LogEnd.Place(lastIndex, last.getId().getTerm()));
     }
@@ -353,6 +360,7 @@ final class VerifiedLogStorage implements LogStorage {
                 return;
             }
             openEnd.lowerTo(place(lastIndexKept));
+            appended = null;
             tail.dropFrom(lastIndexKept + 1);
             openLog.delete(lastIndexKept + 1, lastIndex + 1, firstIndex);
             configurations.suffixDropped(lastIndexKept);
@@ -364,6 +372,7 @@ final class VerifiedLogStorage implements LogStorage {
     public boolean reset(long nextLogIndex) {
         return change("empty the log", (openLog, openEnd) -> {
             openEnd.lowerTo(new LogEnd.Place(nextLogIndex - 1, 0));
+            appended = null;
             tail.dropFrom(1);
             openLog.delete(1, Math.max(lastIndex, firstIndex - 1) + 1, nextLogIndex);
             configurations.suffixDropped(nextLogIndex - 1);
