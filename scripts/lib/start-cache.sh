@@ -50,15 +50,15 @@ find_cache_entry() { # ROOT MODULE JAVA-HOME
     fi
 }
 
-# Prints the checksum of the entry's native library.
-library_checksum() { # DIRECTORY
-    cat "$1"/librocksdb* 2>/dev/null | cksum
+# Prints the checksums of a node's archive and native library. The JVM's own check would keep the whole archive in the node's memory.
+server_checksums() { # DIRECTORY
+    (CDPATH='' cd "$1" && cksum classes.jsa librocksdb*) 2>/dev/null
 }
 
-# Whether a module has a usable entry. Removes one whose library is damaged, because loading that would crash the JVM.
+# Whether a module has a usable entry. Removes a node's damaged entry, because loading that would crash the JVM.
 has_cache_entry() { # MODULE
     [[ -d $cache_entry ]] || return
-    if [[ $1 == server && $(library_checksum "$cache_entry") != "$(cat "$cache_entry/library.cksum" 2>/dev/null)" ]]; then
+    if [[ $1 == server && $(server_checksums "$cache_entry") != "$(cat "$cache_entry/checksums" 2>/dev/null || echo none)" ]]; then
         ! is_cache_private || rm -rf "$cache_entry" 2>/dev/null || true
         return 1
     fi
@@ -73,9 +73,9 @@ use_start_cache() { # SCRIPTS MODULE JAVA-HOME
     if ! has_cache_entry "$2"; then
         (JAVA_HOME=$3 nice -n 19 "$1/start-cache" --background "$2" </dev/null >/dev/null 2>&1 &)
     elif is_cache_private; then
-        # The JVM verifies the archive's checksum. It runs without an archive that is corrupt or does not suit its options.
-        options+=(-XX:SharedArchiveFile="$cache_entry/classes.jsa" -XX:+VerifySharedSpaces '-Xlog:cds*=off')
+        # The JVM runs without an archive that does not suit its options. At a random address, it would have to rewrite all of it.
+        options+=(-XX:SharedArchiveFile="$cache_entry/classes.jsa" '-Xlog:cds*=off' -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
         (($(java_major "$3") < 25)) || options+=('-Xlog:aot*=off')
-        [[ $2 != server ]] || options+=(-Djava.library.path="$cache_entry")
+        if [[ $2 == server ]]; then options+=(-Djava.library.path="$cache_entry"); else options+=(-XX:+VerifySharedSpaces); fi
     fi
 }

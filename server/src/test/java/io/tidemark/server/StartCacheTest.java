@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the real scripts in a package whose command line is one small class. */
 @Tag("system")
@@ -108,8 +110,9 @@ class StartCacheTest {
         }
     }
 
-    @Test
-    void aNodesEntryWithATruncatedLibraryIsRebuilt() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodesEntryWithATruncatedFileIsRebuilt(boolean isLibrary) throws Exception {
         Files.write(bin.resolve("lib/server.classlist"), List.of("java/lang/Object"));
         Path server = Files.createDirectory(jar.resolveSibling("server")).resolve("server.jar");
         pack(server, "io/tidemark/raft/storage/RocksDbLibrary", """
@@ -122,15 +125,16 @@ class StartCacheTest {
                 }
                 """);
         assertThat(run("start-cache", "server").waitFor()).isZero();
-        Path library = entries().get(0).resolve(System.mapLibraryName("rocksdbjni"));
-        long bytes = Files.size(library);
-        try (FileChannel file = FileChannel.open(library, StandardOpenOption.WRITE)) {
+        Path damaged = entries().get(0).resolve(isLibrary ? System.mapLibraryName("rocksdbjni") : "classes.jsa");
+        Files.setPosixFilePermissions(damaged, PosixFilePermissions.fromString("rw-------"));
+        long bytes = Files.size(damaged);
+        try (FileChannel file = FileChannel.open(damaged, StandardOpenOption.WRITE)) {
             file.truncate(bytes / 2);
         }
 
         assertThat(run("start-cache", "server").waitFor()).isZero();
 
-        assertThat(library).hasSize(bytes);
+        assertThat(Files.size(damaged)).isGreaterThan(bytes / 2);
     }
 
     @Test
