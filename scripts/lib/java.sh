@@ -38,10 +38,12 @@ need_ps() {
 # Prints the physical path of a file, after following all symbolic links.
 real_path() { # FILE
     local file=$1 link
-    while link=$(readlink "$file"); do
-        if [[ $link == /* ]]; then file=$link; else file=$(dirname "$file")/$link; fi
+    [[ $file == */* ]] || file=./$file
+    while [[ -L $file ]]; do
+        link=$(readlink "$file")
+        if [[ $link == /* ]]; then file=$link; else file=${file%/*}/$link; fi
     done
-    printf '%s/%s\n' "$(CDPATH='' cd -P "$(dirname "$file")" && pwd)" "${file##*/}"
+    printf '%s/%s\n' "$(CDPATH='' cd -P "${file%/*}/" && pwd)" "${file##*/}"
 }
 
 # The major version of the Java in a home directory, or 0. The `release` file spares starting a JVM.

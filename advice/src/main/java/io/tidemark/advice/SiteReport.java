@@ -171,6 +171,21 @@ public record SiteReport(
         }
     }
 
+    record LeftOutBody(LeftOut report) {
+        LeftOutBody {
+            Objects.requireNonNull(report, "report");
+        }
+    }
+
+    record LeftOut(String leftOut) {}
+
+    /** Reads only {@link #leftOut}, which spares a short command the set-up of all other decoders. */
+    public static String decodeLeftOut(byte[] body) {
+        return JsonBody.decode(body, LeftOutBody.class, "not a report on the brokers")
+                .report()
+                .leftOut();
+    }
+
     /** Reads the report in a response to {@code CHECK_BROKERS}. */
     public static SiteReport decode(byte[] body) {
         return JsonBody.decode(body, Body.class, "not a report on the brokers").report();

@@ -18,6 +18,7 @@ import io.tidemark.cli.offline.DumpLogCommand;
 import io.tidemark.cli.offline.RecoverCommand;
 import io.tidemark.cli.offline.RestoreCommand;
 import io.tidemark.cli.offset.OffsetsCommand;
+import io.tidemark.cli.output.CommandGroup;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.site.SiteCommand;
 import io.tidemark.core.version.BuildVersion;
@@ -80,10 +81,15 @@ final class TidemarkCommand {
      * because reading the annotations of all commands takes longer than most commands do.
      */
     static CommandLine commandLine(Terminal terminal, String... arguments) {
-        boolean one = arguments.length > 0 && NAMES.contains(arguments[0]) && !arguments[0].equals("completion");
+        List<String> words = List.of(arguments);
+        boolean isOne = !words.isEmpty()
+                && NAMES.contains(words.get(0))
+                && !words.get(0).equals("completion");
+        boolean isVersion = words.equals(List.of("--version")) || words.equals(List.of("-V"));
         CommandLine root = new CommandLine(new TidemarkCommand());
-        for (String name : one ? List.of(arguments[0]) : NAMES) {
-            root.addSubcommand(subcommand(name, terminal));
+        for (String name : isOne ? words.subList(0, 1) : isVersion ? List.<String>of() : NAMES) {
+            root.addSubcommand(
+                    line(subcommand(name, terminal), terminal, isOne && words.size() > 1 ? words.get(1) : ""));
         }
         Map<String, CommandLine.IHelpSectionRenderer> sections = new HashMap<>(root.getHelpSectionMap());
         sections.put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST, Servers::optionList);
@@ -97,25 +103,41 @@ final class TidemarkCommand {
                 .setParameterExceptionHandler(failures);
     }
 
+    private static CommandLine line(Object command, Terminal terminal, String wanted) {
+        CommandLine line = new CommandLine(command);
+        if (command instanceof CommandGroup group) {
+            List<Object> all = group.subcommands(terminal);
+            List<Object> named = all.stream()
+                    .filter(subcommand -> subcommand
+                            .getClass()
+                            .getAnnotation(Command.class)
+                            .name()
+                            .equals(wanted))
+                    .toList();
+            (named.isEmpty() ? all : named).forEach(line::addSubcommand);
+        }
+        return line;
+    }
+
     private static Object subcommand(String name, Terminal terminal) {
         return switch (name) {
-            case "groups" -> GroupsCommand.line(terminal);
-            case "offsets" -> OffsetsCommand.line(terminal);
+            case "groups" -> new GroupsCommand();
+            case "offsets" -> new OffsetsCommand();
             case "undo" -> new UndoCommand(terminal);
-            case "bookmarks" -> BookmarksCommand.line(terminal);
-            case "brokers" -> BrokersCommand.line(terminal);
-            case "cluster" -> ClusterCommand.line(terminal);
-            case "member" -> MemberCommand.line(terminal);
-            case "leader" -> LeaderCommand.line(terminal);
+            case "bookmarks" -> new BookmarksCommand();
+            case "brokers" -> new BrokersCommand();
+            case "cluster" -> new ClusterCommand();
+            case "member" -> new MemberCommand();
+            case "leader" -> new LeaderCommand();
             case "snapshot" -> new SnapshotCommand(terminal);
             case "backup" -> new BackupCommand(terminal);
             case "restore" -> new RestoreCommand(terminal);
             case "recover" -> new RecoverCommand(terminal);
-            case "accounts" -> AccountsCommand.line(terminal);
+            case "accounts" -> new AccountsCommand();
             case "verify" -> new VerifyCommand(terminal);
             case "dump-log" -> new DumpLogCommand(terminal);
             case "completion" -> new CompletionCommand(terminal);
-            case "site" -> SiteCommand.line(terminal);
+            case "site" -> new SiteCommand();
             default -> throw new IllegalArgumentException("no subcommand " + name);
         };
     }

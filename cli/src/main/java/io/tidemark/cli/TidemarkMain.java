@@ -5,6 +5,7 @@ import io.tidemark.cli.exit.FileFailure;
 import io.tidemark.cli.output.PipeOutput;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PlanOptions;
+import io.tidemark.client.TidemarkConnection;
 import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.io.FileDescriptor;
@@ -28,7 +29,13 @@ public final class TidemarkMain {
     /** Runs one command and exits the process with its exit code. */
     public static void main(String[] arguments) {
         Locale.setDefault(Locale.ROOT); // also for the libraries
-        prepareJsonInBackground();
+        // Each of these saves the start-up of something that no command needs: converters for JDBC and times, and a
+        // look at all interfaces.
+        System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
+        System.setProperty("io.netty.machineId", "00:00:00:00:00:00");
+        if (arguments.length > 1) {
+            prepareInBackground();
+        }
         PipeOutput pipe = new PipeOutput(new FileOutputStream(FileDescriptor.out));
         PrintWriter out = new PrintWriter(pipe, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
@@ -47,9 +54,14 @@ public final class TidemarkMain {
         System.exit(exitCode);
     }
 
-    /** Setting up Jackson is a large part of a short command. Another CPU can do it while the arguments are parsed. */
-    private static void prepareJsonInBackground() {
-        Thread thread = new Thread(() -> JsonBody.prepare(NodeStatusBody.class), "tidemark-prepare");
+    /** Setting up Netty and Jackson is half of a short command. Another CPU can do it while the arguments are parsed. */
+    private static void prepareInBackground() {
+        Thread thread = new Thread(
+                () -> {
+                    TidemarkConnection.prepare();
+                    JsonBody.prepare(NodeStatusBody.class);
+                },
+                "tidemark-prepare");
         thread.setDaemon(true);
         thread.start();
     }

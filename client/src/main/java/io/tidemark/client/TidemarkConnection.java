@@ -1,5 +1,6 @@
 package io.tidemark.client;
 
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AuthorHeader;
@@ -236,6 +237,12 @@ public final class TidemarkConnection implements AutoCloseable {
      */
     public StepAnswer formCluster() throws TidemarkException {
         return step(Request.formCluster());
+    }
+
+    /** Initializes Netty's classes, which the first connection of a process would otherwise do. Opens no connection. */
+    public static void prepare() {
+        new NetworkThread().close();
+        new NioSocketChannel().unsafe().closeForcibly();
     }
 
     @Override

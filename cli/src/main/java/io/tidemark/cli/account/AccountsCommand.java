@@ -1,17 +1,16 @@
 package io.tidemark.cli.account;
 
+import io.tidemark.cli.output.CommandGroup;
 import io.tidemark.cli.output.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark accounts}, a group of commands. */
 @Command(name = "accounts", description = "Validates accounts files.")
-public final class AccountsCommand {
+public final class AccountsCommand implements CommandGroup {
 
-    private AccountsCommand() {}
-
-    /** Creates the command with its subcommands. */
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new AccountsCommand()).addSubcommand(new AccountsCheckCommand(terminal));
+    @Override
+    public List<Object> subcommands(Terminal terminal) {
+        return List.of(new AccountsCheckCommand(terminal));
     }
 }

@@ -1,20 +1,19 @@
 package io.tidemark.cli.bookmark;
 
+import io.tidemark.cli.output.CommandGroup;
 import io.tidemark.cli.output.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark bookmarks}, a group of commands. */
 @Command(name = "bookmarks", description = "Saves, shows and deletes named copies of offsets, which never expire.")
-public final class BookmarksCommand {
+public final class BookmarksCommand implements CommandGroup {
 
-    private BookmarksCommand() {}
-
-    /** Creates the command with its subcommands. */
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new BookmarksCommand())
-                .addSubcommand(new BookmarksCreateCommand(terminal))
-                .addSubcommand(new BookmarksListCommand(terminal))
-                .addSubcommand(new BookmarksDeleteCommand(terminal));
+    @Override
+    public List<Object> subcommands(Terminal terminal) {
+        return List.of(
+                new BookmarksCreateCommand(terminal),
+                new BookmarksListCommand(terminal),
+                new BookmarksDeleteCommand(terminal));
     }
 }

@@ -1,23 +1,22 @@
 package io.tidemark.cli.broker;
 
+import io.tidemark.cli.output.CommandGroup;
 import io.tidemark.cli.output.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark brokers}, a group of commands. */
 @Command(name = "brokers", description = "Shows, checks and forgets the brokers that use the broker plug-in.")
-public final class BrokersCommand {
+public final class BrokersCommand implements CommandGroup {
 
-    private BrokersCommand() {}
-
-    /** Creates the command with its subcommands. */
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new BrokersCommand())
-                .addSubcommand(new BrokersListCommand(terminal))
-                .addSubcommand(new BrokersCheckCommand(terminal))
-                .addSubcommand(new BrokersReportCommand(terminal))
-                .addSubcommand(new BrokersHistoryCommand(terminal))
-                .addSubcommand(new BrokersRetireCommand(terminal))
-                .addSubcommand(new BrokersForgetCommand(terminal));
+    @Override
+    public List<Object> subcommands(Terminal terminal) {
+        return List.of(
+                new BrokersListCommand(terminal),
+                new BrokersCheckCommand(terminal),
+                new BrokersReportCommand(terminal),
+                new BrokersHistoryCommand(terminal),
+                new BrokersRetireCommand(terminal),
+                new BrokersForgetCommand(terminal));
     }
 }

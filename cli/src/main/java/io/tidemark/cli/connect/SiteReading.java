@@ -23,7 +23,7 @@ public record SiteReading(List<BrokerCheck> checks, SiteReport report, List<Reje
     /** Returns the warning about brokers without the plug-in, if there is one. A failed check must not prevent the command. */
     public static Optional<String> leftOut(TidemarkClient client) {
         try {
-            return Optional.of(read(client, false).report().leftOut())
+            return Optional.of(SiteReport.decodeLeftOut(client.reportOnBrokers(false)))
                     .filter(text -> !text.isEmpty())
                     .map("Warning: "::concat);
         } catch (TidemarkException e) {

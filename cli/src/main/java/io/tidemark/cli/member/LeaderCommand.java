@@ -1,17 +1,16 @@
 package io.tidemark.cli.member;
 
+import io.tidemark.cli.output.CommandGroup;
 import io.tidemark.cli.output.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark leader}, a group of commands. */
 @Command(name = "leader", description = "Transfers leadership.")
-public final class LeaderCommand {
+public final class LeaderCommand implements CommandGroup {
 
-    private LeaderCommand() {}
-
-    /** Creates the command with its subcommands. */
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new LeaderCommand()).addSubcommand(new LeaderTransferCommand(terminal));
+    @Override
+    public List<Object> subcommands(Terminal terminal) {
+        return List.of(new LeaderTransferCommand(terminal));
     }
 }

@@ -1,23 +1,22 @@
 package io.tidemark.cli.member;
 
+import io.tidemark.cli.output.CommandGroup;
 import io.tidemark.cli.output.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark member}, a group of commands. */
 @Command(name = "member", description = "Shows and changes the cluster's members.")
-public final class MemberCommand {
+public final class MemberCommand implements CommandGroup {
 
-    private MemberCommand() {}
-
-    /** Creates the command with its subcommands. */
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new MemberCommand())
-                .addSubcommand(new MemberListCommand(terminal))
-                .addSubcommand(new MemberAddCommand(terminal))
-                .addSubcommand(new MemberPromoteCommand(terminal))
-                .addSubcommand(new MemberUpdateCommand(terminal))
-                .addSubcommand(new MemberRemoveCommand(terminal))
-                .addSubcommand(new MemberReplaceCommand(terminal));
+    @Override
+    public List<Object> subcommands(Terminal terminal) {
+        return List.of(
+                new MemberListCommand(terminal),
+                new MemberAddCommand(terminal),
+                new MemberPromoteCommand(terminal),
+                new MemberUpdateCommand(terminal),
+                new MemberRemoveCommand(terminal),
+                new MemberReplaceCommand(terminal));
     }
 }

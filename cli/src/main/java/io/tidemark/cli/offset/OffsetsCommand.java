@@ -1,25 +1,24 @@
 package io.tidemark.cli.offset;
 
+import io.tidemark.cli.output.CommandGroup;
 import io.tidemark.cli.output.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark offsets}, a group of commands. */
 @Command(name = "offsets", description = "Shows offsets and their history; changes, exports and imports them.")
-public final class OffsetsCommand {
+public final class OffsetsCommand implements CommandGroup {
 
-    private OffsetsCommand() {}
-
-    /** Creates the command with its subcommands. */
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new OffsetsCommand())
-                .addSubcommand(new OffsetsGetCommand(terminal))
-                .addSubcommand(new OffsetsHistoryCommand(terminal))
-                .addSubcommand(new OffsetsWatchCommand(terminal))
-                .addSubcommand(new OffsetsSetCommand(terminal))
-                .addSubcommand(new OffsetsResetCommand(terminal))
-                .addSubcommand(new OffsetsDeleteCommand(terminal))
-                .addSubcommand(new OffsetsExportCommand(terminal))
-                .addSubcommand(new OffsetsImportCommand(terminal));
+    @Override
+    public List<Object> subcommands(Terminal terminal) {
+        return List.of(
+                new OffsetsGetCommand(terminal),
+                new OffsetsHistoryCommand(terminal),
+                new OffsetsWatchCommand(terminal),
+                new OffsetsSetCommand(terminal),
+                new OffsetsResetCommand(terminal),
+                new OffsetsDeleteCommand(terminal),
+                new OffsetsExportCommand(terminal),
+                new OffsetsImportCommand(terminal));
     }
 }

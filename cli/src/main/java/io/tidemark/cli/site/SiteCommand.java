@@ -1,7 +1,8 @@
 package io.tidemark.cli.site;
 
+import io.tidemark.cli.output.CommandGroup;
 import io.tidemark.cli.output.Terminal;
-import picocli.CommandLine;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark site}, a group of commands. */
@@ -9,16 +10,14 @@ import picocli.CommandLine.Command;
         name = "site",
         hidden = true,
         description = "Steps of a node's install script. They may change in any release.")
-public final class SiteCommand {
+public final class SiteCommand implements CommandGroup {
 
-    private SiteCommand() {}
-
-    /** Creates the command with its subcommands. */
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new SiteCommand())
-                .addSubcommand(new AddressCommand(terminal))
-                .addSubcommand(new CheckRestartCommand(terminal))
-                .addSubcommand(new GetCommand(terminal))
-                .addSubcommand(new SettingsCommand());
+    @Override
+    public List<Object> subcommands(Terminal terminal) {
+        return List.of(
+                new AddressCommand(terminal),
+                new CheckRestartCommand(terminal),
+                new GetCommand(terminal),
+                new SettingsCommand());
     }
 }
