@@ -215,12 +215,21 @@ public final class StoreRecord {
     private static long digest(Map<String, ? extends Map<Integer, Long>> rows) {
         long[] sum = {0};
         rows.forEach((name, positions) -> {
-            if (name.chars().allMatch(c -> c < 0x80)) {
+            if (isAscii(name)) {
                 long row = mix(name.hashCode());
                 positions.forEach((queueId, offset) -> sum[0] += mix(mix(row + queueId) + offset));
             }
         });
         return 1 + (sum[0] >>> Integer.SIZE);
+    }
+
+    /** A stream for each row would double the cost of the digest. */
+    private static boolean isAscii(String name) {
+        int bits = 0;
+        for (int i = 0; i < name.length(); i++) {
+            bits |= name.charAt(i);
+        }
+        return bits < 0x80;
     }
 
     /** The finalizer of SplitMix64. */

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.master;
 
+import java.util.LinkedHashMap;
 import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.TableState;
@@ -92,8 +93,8 @@ final class Publisher {
     /** Supplies the broker's own progress. */
     private final Supplier<OwnProgress> progress;
 
-    /** When each recently changed row last changed. */
-    private final Map<String, Long> activeRows = new HashMap<>();
+    /** When each recently changed row last changed. Linked, because a hash table keeps its largest size, and each scan walks all of it. */
+    private final Map<String, Long> activeRows = new LinkedHashMap<>();
 
     private @Nullable Batch batch;
     private long appliedRevision;
