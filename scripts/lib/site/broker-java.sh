@@ -32,18 +32,33 @@ find_java() {
         if [[ -x $java && $(ask probe 2>/dev/null) == ok ]]; then return; fi
     done
     java=''
-    check_plain_files
+    warn 'no usable Java was found, so the broker is not checked.' "Name a Java 8 or newer, as in: sudo JAVA_HOME=/opt/jdk $0 ..."
 }
 
 # Runs a command of the jar's class Installer, which changes no file. A refusal has its own message and exit code.
 ask() { # COMMAND
-    if [[ -z $java ]]; then
-        LC_ALL=C "plain_$1"
+    # A JVM may log to standard output, which must not end in the result. So the jar writes to descriptor 0.
+    "$java" -cp "$here/$jar" io.tidemark.broker.installer.Installer "$1" \
+        "home=$home" "conf=$conf" "jar=$here/$jar" "brokers=$brokers" \
+        "mode=$mode" "user=$user" "nextStart=$next_start" "caller=$EUID" "host=$HOSTNAME" 0>&1 1>&2
+}
+
+# Stands in for `ask plan` on a host without Java, such as one whose broker runs in a container. It does not read broker.conf.
+plan_without_java() {
+    local broker=${name:-$brokers} chosen=$mode running
+    [[ $broker =~ ^[%|a-zA-Z0-9_.-]+$ ]] || refuse 'without Java, this needs --name with the brokerName.' 2
+    [[ -n $chosen ]] || chosen=$(grep -sxE 'tidemarkMode=(observe|full)' "$files/$broker.conf" | cut -d= -f2) || true
+    [[ -n $chosen ]] || ! compgen -G "$lib/tidemark-broker*.jar" >/dev/null || refuse "without Java, this needs --mode with the broker's mode." 2
+    printf '%s\n' "name=$broker" "mode=${chosen:-observe}" process= lacks_jar=1
+    running=$(broker_processes | xargs -r stat -c %u 2>/dev/null | sort -u) || true
+    if [[ -n $user ]]; then
+        printf '%s\n' "user=$user" reason=
+    elif [[ -e $files/secret && (-z $running || ! -O $files/secret) ]]; then
+        stat -c $'user=%u\nreason=has the secret of the earlier installation' "$files/secret"
+    elif [[ $running =~ ^[0-9]+$ ]]; then
+        printf '%s\n' "user=$running" 'reason=runs a broker on this host'
     else
-        # A JVM may log to standard output, which must not end in a file. So the jar writes to descriptor 0.
-        "$java" -cp "$here/$jar" io.tidemark.broker.installer.Installer "$1" \
-            "home=$home" "conf=$conf" "listeners=$listeners" "jar=$here/$jar" "servers=$servers" "brokers=$brokers" \
-            "mode=$mode" "user=$user" "nextStart=$next_start" "caller=$EUID" "host=$HOSTNAME" 0>&1 1>&2
+        refuse 'without Java, this needs --user with the user who runs the broker.' 2
     fi
 }
 

@@ -109,12 +109,39 @@ class BrokerInstallTest {
     }
 
     @Test
-    void brokerMovesToAnotherSiteUnlessItSharesItsDirectory() {
+    void brokerMovesToAnotherSiteOnlyAfterAnUndo() {
         run("bin/site other --nodes 127.0.0.1 --brokers 'eu-*' --port " + port + "; " + INSTALL);
+        String move = INSTALL.replace("site/", "other/");
 
-        assertThat(run(INSTALL.replace("site/", "other/"))).contains("another site", "Installed");
-        assertThat(run("cp mq/conf/{broker,slave}.conf; ! " + INSTALL.replace("broker.conf", "slave.conf")))
-                .contains("another site", "Nothing was changed");
+        assertThat(run("! " + move)).contains("another site", "--undo for conf/broker.conf", "Nothing was changed");
+        assertThat(run(move + " --undo; " + move)).contains("Installed");
+    }
+
+    @Test
+    void siteWithinASiteIsRefused() {
+        assertThat(run("cd site; ! ../bin/site site --nodes 127.0.0.2 --brokers eu-1"))
+                .contains("is within the site");
+    }
+
+    @Test
+    void brokerConfIsNeverChangedAndCannotEraseTheMode() {
+        String before = run("cksum mq/conf/broker.conf");
+        run(INSTALL + " --mode full; echo tidemarkAttachTimeoutMillis=3000 >>mq/conf/tidemark/eu-1.conf");
+
+        assertThat(run(INSTALL)).contains("in full mode", "OK       settings: brokerName=eu-1, full mode");
+        assertThat(run("cat mq/conf/tidemark/eu-1.conf"))
+                .containsOnlyOnce("tidemarkMode")
+                .contains("Millis=3000");
+        assertThat(run("cksum mq/conf/broker.conf")).isEqualTo(before);
+    }
+
+    @Test
+    void ownFileOverridesTheLinesOfAnEarlierInstallation() {
+        run(
+                "touch mq/lib/tidemark-broker-0.8.0.jar; printf '%s\\n' tidemarkServers=a:1 tidemarkMode=full tidemarkSecretKey=old >>mq/conf/broker.conf");
+
+        assertThat(run(INSTALL)).contains("in full mode", "which you can delete");
+        assertThat(run(INSTALL + " --mode observe")).contains("OK       settings: brokerName=eu-1, observe mode");
     }
 
     @Test
@@ -139,14 +166,13 @@ class BrokerInstallTest {
     }
 
     @Test
-    void filesKeepTheirLinksAndPermissions() {
-        run("rm -f hard own; ln mq/conf/broker.conf hard; chmod 640 hard; echo com.example.Own >own");
+    void listOfListenersKeepsItsLinksAndPermissions() {
+        run("rm -f hard own; echo com.example.Own >own; ln own hard; chmod 640 own");
         run("mkdir -p mq/conf/META-INF/service; ln -s $PWD/own " + LISTENERS + "; " + INSTALL);
 
-        assertThat(run("stat -c %h:%a mq/conf/broker.conf; cat hard")).contains("2:640", "tidemarkServers");
+        assertThat(run("stat -c %h:%a own; cat hard")).contains("2:640", "io.tidemark");
         assertThat(run("cat own")).isEqualTo("io.tidemark.broker.TidemarkPlugin\ncom.example.Own");
-        assertThat(run(INSTALL + " --undo >/dev/null; cat hard own"))
-                .doesNotContainPattern("(?m)^(# Tidemark|tidemark|io\\.tidemark)");
+        assertThat(run(INSTALL + " --undo >/dev/null; cat own")).isEqualTo("com.example.Own");
     }
 
     @ParameterizedTest
@@ -169,12 +195,9 @@ class BrokerInstallTest {
     }
 
     @Test
-    void logOfTheJvmDoesNotEndInTheFile() {
-        String before = run("cat mq/conf/broker.conf");
-
-        run("export JAVA_TOOL_OPTIONS=-XX:+PrintCommandLineFlags; " + INSTALL);
-
-        assertThat(run("tail -n +7 mq/conf/broker.conf")).isEqualTo(before);
+    void logOfTheJvmDoesNotDisturbThePlan() {
+        assertThat(run("export JAVA_TOOL_OPTIONS=-XX:+PrintCommandLineFlags; " + INSTALL))
+                .contains("in observe mode");
     }
 
     @Test
@@ -186,43 +209,14 @@ class BrokerInstallTest {
 
         run(NO_JAVA + WITHOUT_USER + " --undo");
         assertThat(run(CONTENTS)).isEqualTo(before);
-        assertThat(run(NO_JAVA + INSTALL + " --mode full; " + INSTALL)).contains("no usable Java", "in full mode");
+        assertThat(run(NO_JAVA + "! " + INSTALL)).contains("needs --name", "Nothing was changed");
+        assertThat(run(NO_JAVA + INSTALL + " --name eu-1 --mode full; " + INSTALL + " --name eu-1"))
+                .contains("no usable Java", "in full mode");
         assertThat(run(CONTENTS)).isEqualTo(installed);
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "brokerName=eu-1\na=b\\\ntidemarkMode=full\n",
-                "brokerName=eu-1\nbrokerName: us-1\n",
-                "brokerName=eu-1\nbroker\\\nName=us-1\n",
-                "brokerName=eu-1\ntidemarkServers=a:1,\\\n b:1\n",
-                "brokerName=eu-1\rbrokerName=us-1\r"
-            })
-    void hostWithoutJavaRefusesAFileThatNeedsAParser(String text) throws IOException {
-        Files.writeString(conf, text, ISO_8859_1);
-
-        assertThat(run(NO_JAVA + "! " + INSTALL)).contains("JAVA_HOME", "Nothing was changed");
-        assertThat(conf).content(ISO_8859_1).isEqualTo(text);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "  brokerName=eu-1\n\ttidemarkMode=full\n",
-                "namesrvAddr=a:1;\\\r\n  b:1;\\\r\n  c:1\r\nbrokerName=eu-1\r\ntidemarkMode=full\r\n",
-                "brokerName=eu-1\ntidemarkServers=a:1\n"
-            })
-    void hostWithoutJavaAcceptsUsualFiles(String text) throws IOException {
-        Files.writeString(conf, text, ISO_8859_1);
-
-        assertThat(run(NO_JAVA + INSTALL)).contains("in full mode");
-        run(NO_JAVA + INSTALL + " --undo");
-        assertThat(conf).content(ISO_8859_1).isEqualTo(text.replaceAll("\t?tidemark.*\r?\n", ""));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"secret", "ca.crt", "broker.conf", "site", "used-by"})
+    @ValueSource(strings = {"secret", "ca.crt", "eu-1.conf", "site", "used-by"})
     void fileThatCannotBeReplacedLeavesAllAsTheyWere(String name) {
         String before = run(CONTENTS);
         String failing = withStandIn("mv", "[[ $* != *" + name + ".tidemark-new* ]] || exit 1");
@@ -235,7 +229,7 @@ class BrokerInstallTest {
     void signalDoesNotStopTheReplacementHalfway() {
         run(withStandIn("mv", "kill $PPID") + INSTALL);
 
-        assertThat(run("ls mq/lib mq/conf/tidemark; cat mq/conf/broker.conf"))
+        assertThat(run("ls mq/lib mq/conf/tidemark; cat mq/conf/tidemark/eu-1.conf"))
                 .contains("tidemark-broker", "secret", "ca.crt", "tidemarkServers");
     }
 
@@ -247,17 +241,19 @@ class BrokerInstallTest {
                 run(inNamespace + "mount -t tmpfs tmpfs store 2>/dev/null || echo no")
                         .isEmpty(),
                 "cannot mount in a namespace");
-        Files.writeString(conf, "#" + "-".repeat(4000) + "\nbrokerName=eu-1\n");
+        Files.writeString(directory.resolve("original"), "#" + "-".repeat(4080) + "\n");
         Files.writeString(directory.resolve("attempts"), """
-                cp mq/conf/broker.conf original
-                for pages in {6..12}; do
+                cp mq/conf/broker.conf settings
+                for pages in {8..16}; do
                     mount -t tmpfs -o nr_blocks=$pages tmpfs mq/conf
-                    cp original mq/conf/broker.conf
-                    ln mq/conf/broker.conf mq/conf/second
+                    cp settings mq/conf/broker.conf
+                    install -D original mq/conf/second
+                    mkdir -p mq/conf/META-INF/service
+                    ln mq/conf/second %s
                     if %s >/dev/null 2>&1; then echo installed && exit; fi
                     cmp original mq/conf/second
                 done
-                """.formatted(INSTALL));
+                """.formatted(LISTENERS, INSTALL));
 
         assertThat(run(inNamespace + "bash -e attempts")).isEqualTo("installed");
     }

@@ -7,6 +7,7 @@ import io.tidemark.broker.host.release.Mechanisms;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.host.release.Symbol;
 import io.tidemark.broker.host.remoting.RuntimeInfo;
+import io.tidemark.broker.settings.OwnFile;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.ReplicatorThreads;
 import io.tidemark.broker.sync.port.Mode;
@@ -30,9 +31,13 @@ public final class Installation {
         Hooks hooks = null;
         boolean mayBeStrict = Boolean.getBoolean("tidemark.strict");
         try {
-            Properties brokerConf = brokerConf(controller);
-            mayBeStrict |= Boolean.parseBoolean(
-                    brokerConf.getProperty("tidemarkStrict", "").trim());
+            Properties ofBroker = brokerConf(controller);
+            mayBeStrict |= isStrict(ofBroker);
+            Properties brokerConf = OwnFile.addTo(
+                    ofBroker,
+                    OwnFile.of(
+                            OwnFile.rocketMqHome(), controller.getBrokerConfig().getBrokerName()));
+            mayBeStrict |= isStrict(brokerConf);
             PluginJars.warnIfSeveral(loader, logger);
             RocketMqVersion version = RocketMqVersion.current();
             PluginSettings settings;
@@ -66,10 +71,15 @@ public final class Installation {
         }
     }
 
+    private static boolean isStrict(Properties settings) {
+        return Boolean.parseBoolean(settings.getProperty("tidemarkStrict", "").trim());
+    }
+
     private static void stayInactive(BrokerController controller, Properties brokerConf, PluginLog logger) {
         String cause = PluginSettings.explainMissingServers(brokerConf, System.getProperties());
         if (cause == null) {
-            logger.info("tidemarkServers is not set, so the plug-in does nothing");
+            logger.info("tidemarkServers is set neither in broker.conf nor in conf/tidemark/"
+                    + controller.getBrokerConfig().getBrokerName() + ".conf, so the plug-in does nothing");
         } else {
             logger.warn(cause);
             showCause(controller, cause, logger);

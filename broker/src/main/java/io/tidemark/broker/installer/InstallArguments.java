@@ -3,7 +3,6 @@ package io.tidemark.broker.installer;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -41,16 +40,5 @@ final class InstallArguments {
     /** Whether the operator has confirmed that the arguments are for the broker's next start. */
     boolean isForNextStart() {
         return text("nextStart").equals("1");
-    }
-
-    /** Returns the file with the site's settings. */
-    BrokerConf applyTo(BrokerConf conf, String mode) throws Refusal {
-        Map<String, String> settings = new LinkedHashMap<>();
-        settings.put("tidemarkServers", text("servers"));
-        settings.put("tidemarkMode", mode);
-        settings.put("tidemarkTlsTrust", home().trust.toString());
-        settings.put("tidemarkAccount", "broker");
-        settings.put("tidemarkSecretKeyFile", home().secret.toString());
-        return conf.with(settings, "tidemarkSecretKey");
     }
 }

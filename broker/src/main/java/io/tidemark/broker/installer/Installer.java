@@ -10,7 +10,6 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Arrays;
-import java.util.stream.Collectors;
 
 /**
  * The commands that {@code brokers/install} calls, as {@code COMMAND NAME=VALUE...}. Each writes its result to file
@@ -28,7 +27,7 @@ public final class Installer {
     }
 
     public static void main(String[] arguments) {
-        // A result may become a file's content. The JVM and its agents log to standard output, so that is not safe.
+        // The JVM and its agents log to standard output, so that is not safe for the result.
         PrintStream result = new PrintStream(new FileOutputStream(FileDescriptor.in));
         System.exit(run(arguments, Paths.get("/proc"), result, System.err));
     }
@@ -57,19 +56,6 @@ public final class Installer {
                 return probe();
             case "plan":
                 return new Plan(request, warning -> print("WARNING: " + warning)).make(proc);
-            case "add_settings":
-                return request.applyTo(BrokerConf.read(request.conf()), request.text("mode"))
-                        .raw();
-            case "remove_settings":
-                return removeSettings();
-            case "add_listener":
-                return Listeners.withPlugin(Lines.readRaw(request.path("listeners")));
-            case "remove_listener":
-                return Listeners.withoutPlugin(Lines.readRaw(request.path("listeners")));
-            case "other_users":
-                return request.home().otherUsers(request.conf()).stream()
-                        .map(name -> name + '\n')
-                        .collect(Collectors.joining());
             default:
                 throw Refusal.ofUsage("unknown command " + command + ".");
         }
@@ -81,17 +67,6 @@ public final class Installer {
             throw Refusal.ofFile("this Java cannot open the broker's files.");
         }
         return "ok";
-    }
-
-    private String removeSettings() throws IOException, Refusal {
-        BrokerConf conf = BrokerConf.read(request.conf());
-        String edited = conf.withoutPlugin().raw();
-        // A broker without the plug-in erases the settings when it rewrites its file.
-        if (edited.equals(conf.raw()) && !request.home().lists(request.conf())) {
-            throw Refusal.ofFile(
-                    request.conf() + " has no settings of the plug-in. Name the file that the broker gets with -c.");
-        }
-        return edited;
     }
 
     private int refuse(Refusal refusal) {

@@ -69,7 +69,7 @@ final class ProcessCheck {
             BrokerConf used = BrokerConf.read(broker.conf());
             return differs(used, "storePathRootDir", "")
                     && (differs(used, "listenPort", "10911") || differs(used, "bindAddress", "0.0.0.0"));
-        } catch (IOException | InvalidPathException | Refusal e) {
+        } catch (InvalidPathException | Refusal e) {
             return false;
         }
     }
@@ -104,7 +104,7 @@ final class ProcessCheck {
         if (names.isEmpty() || request.isForNextStart()) {
             return;
         }
-        String override = "the broker runs with " + names + ", which overrides " + request.conf() + ".";
+        String override = "the broker runs with " + names + ", which overrides the plug-in's settings file.";
         WrittenSettings system = new WrittenSettings(new Properties(), broker.overrides());
         // An empty property hides the file's mode too, and the default is the full mode.
         boolean isOtherMode = broker.overrides().containsKey("tidemark.mode")

@@ -1,6 +1,7 @@
 package io.tidemark.broker.installer;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -26,8 +27,7 @@ final class RunningBroker {
     private RunningBroker(Path process) throws IOException {
         this.process = process;
         user = BrokerUser.owner(process);
-        arguments = Arrays.asList(
-                Lines.decode(Lines.readRaw(process.resolve("cmdline"))).split("\0", -1));
+        arguments = Arrays.asList(read(process.resolve("cmdline")).split("\0", -1));
     }
 
     static List<RunningBroker> all(Path proc) throws IOException {
@@ -44,7 +44,7 @@ final class RunningBroker {
     private static @Nullable RunningBroker of(Path process) {
         try {
             // The shells that start the JVM have the same arguments.
-            if (!Lines.readRaw(process.resolve("comm")).trim().equals("java")) {
+            if (!read(process.resolve("comm")).trim().equals("java")) {
                 return null;
             }
             RunningBroker java = new RunningBroker(process);
@@ -65,7 +65,29 @@ final class RunningBroker {
                 return option.length == 2 ? option[1] : i + 1 < arguments.size() ? arguments.get(i + 1) : "";
             }
         }
-        return "";
+        // 'mqbroker --enable-proxy' starts a local proxy, whose broker has a default file.
+        boolean isLocalProxy = arguments.contains(PROXY) && arguments.stream().anyMatch("local"::equalsIgnoreCase);
+        return isLocalProxy
+                ? homesOf("rocketmq-broker").stream()
+                        .findFirst()
+                        .map(home -> home.directory + "/conf/broker.conf")
+                        .orElse("")
+                : "";
+    }
+
+    /** Returns RocketMQ's directory if the process has the plug-in's jar open. */
+    List<RocketMqHome> pluginHomes() {
+        return homesOf("tidemark-broker");
+    }
+
+    private List<RocketMqHome> homesOf(String jar) {
+        List<RocketMqHome> homes = new ArrayList<>();
+        boolean unused = hasOpen(descriptor -> {
+            Path file = Files.readSymbolicLink(descriptor);
+            return file.toString().matches(".*/lib/" + jar + "[^/]*\\.jar")
+                    && homes.add(new RocketMqHome(file.resolveSibling("..").normalize()));
+        });
+        return homes;
     }
 
     /** Returns a path to the settings file that is also valid if the process has another root directory. */
@@ -133,6 +155,10 @@ final class RunningBroker {
             // The process has closed the file meanwhile.
             return false;
         }
+    }
+
+    private static String read(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 
     private static List<Path> list(Path directory, String glob) throws IOException {

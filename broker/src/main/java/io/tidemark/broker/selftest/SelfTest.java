@@ -3,6 +3,7 @@ package io.tidemark.broker.selftest;
 import io.tidemark.broker.host.BrokerName;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.replica.Gap;
+import io.tidemark.broker.settings.OwnFile;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.NodeProbe;
@@ -13,7 +14,6 @@ import java.net.InetAddress;
 import java.net.URL;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.ArrayList;
@@ -49,8 +49,9 @@ public final class SelfTest {
         }
         Properties brokerConf;
         try {
-            brokerConf = PluginSettings.read(Paths.get(arguments[0]));
-        } catch (IOException | InvalidPathException e) {
+            Properties ofBroker = PluginSettings.readAsRocketMq(Paths.get(arguments[0]));
+            brokerConf = OwnFile.addTo(ofBroker, OwnFile.of(OwnFile.rocketMqHome(), brokerName(ofBroker)));
+        } catch (IOException | IllegalArgumentException e) {
             out.println("Cannot read the broker's settings as the user " + system.getProperty("user.name") + ": " + e);
             return USAGE;
         }
@@ -71,7 +72,7 @@ public final class SelfTest {
             fail(
                     "settings",
                     misspelt == null ? "tidemarkServers is not set, so the plug-in does nothing" : misspelt,
-                    "Name the file that the broker gets with -c, and set tidemarkServers in it.");
+                    "Name the file that the broker gets with -c, and test the jar in its lib directory. Then install the plug-in, or set tidemarkServers.");
             return;
         }
         String brokerName = BrokerName.inTidemark(brokerName(brokerConf));

@@ -1,8 +1,11 @@
 package io.tidemark.broker.settings;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 
 /** The names of the settings. docs/reference/broker-settings.md describes each. */
 enum PluginSetting {
@@ -23,6 +26,10 @@ enum PluginSetting {
     TLS_HOST_NAME_VERIFICATION("tlsHostNameVerification");
 
     static final String PREFIX = "tidemark";
+
+    /** The settings that name files. */
+    static final Set<PluginSetting> PATHS =
+            Collections.unmodifiableSet(EnumSet.of(SECRET_KEY_FILE, TLS_TRUST, TLS_CERTIFICATE, TLS_KEY));
 
     /** The name in broker.conf. */
     final String key;

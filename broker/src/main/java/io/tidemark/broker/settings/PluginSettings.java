@@ -3,6 +3,7 @@ package io.tidemark.broker.settings;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -213,13 +215,22 @@ public final class PluginSettings {
      * mark and decodes UTF-8, so that a secret key means the same here as in the nodes' accounts file.
      */
     public static Properties read(Path brokerConf) throws IOException {
+        return read(brokerConf, SettingFile::decode);
+    }
+
+    /** Reads a broker.conf as a broker outside a broker container does: in ISO 8859-1, so that a byte order mark is part of the first key. */
+    public static Properties readAsRocketMq(Path brokerConf) throws IOException {
+        return read(brokerConf, bytes -> new String(bytes, StandardCharsets.ISO_8859_1));
+    }
+
+    private static Properties read(Path brokerConf, Function<byte[], String> decoder) throws IOException {
         byte[] bytes = Files.readAllBytes(brokerConf);
         if (bytes.length > 3 && (bytes[0] == 0 || bytes[1] == 0 || bytes[2] == 0 || bytes[3] == 0)) {
             throw new IOException(brokerConf + " is in UTF-16 or UTF-32, which RocketMQ cannot read; save it as UTF-8");
         }
         Properties properties = new Properties();
         try {
-            properties.load(new StringReader(SettingFile.decode(bytes)));
+            properties.load(new StringReader(decoder.apply(bytes)));
         } catch (IllegalArgumentException e) {
             throw new IOException(brokerConf + " has an invalid Unicode escape; write each backslash twice", e);
         }

@@ -13,16 +13,6 @@ public final class WrittenSettings {
         values = new SettingValues(brokerConf, system);
     }
 
-    /** Decodes bytes of a broker.conf as {@link PluginSettings#read} does. */
-    public static String decode(byte[] bytes) {
-        return SettingFile.decode(bytes);
-    }
-
-    /** Returns a key without the invisible characters that the plug-in ignores around it. */
-    public static String key(String written) {
-        return SettingValues.trim(written);
-    }
-
     /** Returns the servers as written, or "". */
     public String servers() {
         return values.text(PluginSetting.SERVERS);

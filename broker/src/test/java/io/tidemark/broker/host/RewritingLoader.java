@@ -45,7 +45,7 @@ final class RewritingLoader extends ClassLoader {
             ClassWriter copy = new ClassWriter(ClassWriter.COMPUTE_MAXS);
             new ClassReader(original).accept(rewriter.apply(name, copy), 0);
             byte[] bytes = copy.toByteArray();
-            return defineClass(name, bytes, 0, bytes.length);
+            return defineClass(name, bytes, 0, bytes.length, getClass().getProtectionDomain());
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
         }

@@ -45,9 +45,11 @@ class InstallerTest {
         tidemarkServers=a:1;tidemarkMod=obsrve | 2 | misspelt tidemarkMode
         tidemarkStrict=yes                     | 2 | invalid tidemarkStrict
         storePathRootDir=C:\\users             | 1 | invalid Unicode escape
-        tidemarkTlsTrust=C:\\users             | 0 | mode=observe
+        brokerName=eu-1 # first                | 1 | a comment on that line
+        brokerName="eu-1"                      | 1 | takes quotes
         """)
     void fileDecides(String lines, int code, String expected) throws IOException {
+        Files.createFile(home.resolve("lib/tidemark-broker-0.jar"));
         Files.writeString(conf, lines.replace(';', '\n'), ISO_8859_1);
 
         assertThat(plan()).startsWith("code " + code).contains(expected);
@@ -123,19 +125,42 @@ class InstallerTest {
     }
 
     @Test
-    void restartIsDueUntilTheBrokerHasTheJarOpen() throws IOException, Refusal {
-        Files.writeString(
-                conf,
-                new InstallArguments(List.of("home=" + home, "servers=a:1"))
-                        .applyTo(BrokerConf.read(conf), "full")
-                        .raw());
+    void restartIsDueUntilTheBrokerHasTheJarOpen() throws IOException {
         Path jar = Files.copy(home.resolve("tidemark-broker-1.jar"), home.resolve("lib/tidemark-broker-1.jar"));
         Path process = start(7, "-c", "broker.conf");
-        assertThat(plan()).contains("Now restart the broker");
+        assertThat(plan()).contains("lacks_jar=1");
 
         Files.createSymbolicLink(process.resolve("fd/4"), jar);
-        assertThat(plan()).contains("needs no restart");
-        assertThat(plan("mode=observe")).contains("Now restart the broker");
+
+        assertThat(plan()).contains("lacks_jar=\n");
+    }
+
+    @Test
+    void linesThatARemovedPlugInHasLeftChooseNoMode() throws IOException {
+        Files.writeString(conf, "brokerName=eu-1\ntidemarkServers=a:1\ntidemarkMode=full\n");
+
+        assertThat(plan()).contains("mode=observe");
+    }
+
+    @Test
+    void brokerThatRunsFromAnotherDirectoryKeepsItsMode() throws IOException {
+        Path jar = Files.createFile(
+                Files.createDirectories(home.resolve("old/lib")).resolve("tidemark-broker-0.jar"));
+        Files.writeString(
+                Files.createDirectories(home.resolve("old/conf/tidemark")).resolve("eu-1.conf"), "tidemarkMode=full\n");
+        Files.createSymbolicLink(start(7, "-c", "broker.conf").resolve("fd/4"), jar);
+
+        assertThat(plan()).contains("mode=full");
+    }
+
+    @Test
+    void localProxyWithoutAFileRunsTheDefaultOne() throws IOException {
+        conf = Files.move(conf, Files.createDirectory(home.resolve("conf")).resolve("broker.conf"));
+        Path process = start(7);
+        Files.createSymbolicLink(process.resolve("root"), Path.of("/"));
+        Files.writeString(process.resolve("cmdline"), "java\0org.apache.rocketmq.proxy.ProxyStartup\0-pm\0local\0");
+
+        assertThat(plan()).contains("process=" + process);
     }
 
     private Path start(int id, String... arguments) throws IOException {
