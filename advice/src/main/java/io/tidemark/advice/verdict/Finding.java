@@ -32,7 +32,7 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
 
     static final Finding AWAITING_MASTER = unknown(
             BrokerCheck.AWAITING_MASTER,
-            "The listed slaves observe, and the master has not been restarted since they started.",
+            "The listed slaves run the plug-in, and the master has not been restarted since they started.",
             "Install the plug-in on any other slave, and then on the master.");
 
     /** Returns a member's own forecast. */

@@ -127,7 +127,7 @@ public final class Verdicts {
                 List.of());
     }
 
-    /** Returns the verdict of a broker without a claim, whose slaves observe and are still connected to their first master. */
+    /** Returns the verdict of a broker without a claim, whose slaves are still connected to their first master. */
     public static BrokerVerdict awaitingMaster(String broker, List<Heard> reports) {
         return new Verdicts(broker, reports, List.of(), Finding.AWAITING_MASTER).combine(null, true);
     }

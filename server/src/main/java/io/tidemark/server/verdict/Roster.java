@@ -77,9 +77,9 @@ final class Roster {
             return restartedMillis.isPresent() && nowMillis - restartedMillis.getAsLong() < millis;
         }
 
-        boolean observesItsFirstMaster(long nowMillis) {
+        boolean hasItsFirstMaster(long nowMillis) {
             return isLive(nowMillis)
-                    && report.mode().equals("observe")
+                    && !report.mode().equals("forced-observe")
                     && report.forecast().role().equals("slave")
                     && !firstLink.isEmpty()
                     && report.link().equals(firstLink);
@@ -224,7 +224,7 @@ final class Roster {
         boolean settled = nowMillis - listeningSinceMillis >= settleMillis;
         boolean awaitsMaster = claim == null
                 && !seats.isEmpty()
-                && seats.values().stream().allMatch(seat -> seat.observesItsFirstMaster(nowMillis));
+                && seats.values().stream().allMatch(seat -> seat.hasItsFirstMaster(nowMillis));
         BrokerVerdict verdict = awaitsMaster
                 ? Verdicts.awaitingMaster(broker, reports)
                 : Verdicts.of(broker, claim, reports, rejections, settled);

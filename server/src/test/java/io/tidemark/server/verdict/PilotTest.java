@@ -247,6 +247,8 @@ class PilotTest {
         session++;
         assertThat(kindAfterSlavesReport("s:4003")).isEqualTo(BrokerCheck.AWAITING_MASTER);
         mode = "full";
+        assertThat(kindAfterSlavesReport("s:4003")).isEqualTo(BrokerCheck.AWAITING_MASTER);
+        mode = "forced-observe";
         assertThat(kindAfterSlavesReport("s:4003")).isEqualTo("no-claim");
     }
 
