@@ -166,6 +166,8 @@ public final class LagTracker {
         subscriptions.clear();
         queues.subscribers().forEach((group, all) -> subscriptions.put(group, new Subscriptions(all)));
         Map<String, Map<Integer, ResetStatus>> resetRows = resets.get();
+        Map<String, Set<String>> mixed = mixedFilters();
+        filterEvents.update(mixed, key -> rows.containsKey(key) ? rows.get(key).offsets() : new long[0]);
         List<TrackedRow> lagging = new ArrayList<>();
         List<TrackedRow> withoutLag = new ArrayList<>();
         boolean hasProxy = queues.hasProxy();
@@ -196,7 +198,7 @@ public final class LagTracker {
         topics.values().forEach(bounds -> bounds.addTo(report));
         lagging.sort(Comparator.comparingInt(TrackedRow::priority));
         lagging.forEach(row -> row.addTo(report, now, wall));
-        addFiltersTo(report);
+        mixed.forEach(report::filters);
         Stream.concat(lagging.stream(), withoutLag.stream())
                 .forEach(row -> row.addCausesTo(report, subscriptions(row), cause(row, now, hasProxy), now));
         Stream.concat(lagging.stream(), withoutLag.stream())
@@ -252,7 +254,7 @@ public final class LagTracker {
     }
 
     /** The broker filters by the last heartbeat's expression, and each consumer by its own, so neither loss leaves any lag. */
-    private void addFiltersTo(QueueReport report) {
+    private Map<String, Set<String>> mixedFilters() {
         Map<String, Set<String>> mixed = new HashMap<>();
         subscriptions.forEach((group, ofGroup) -> {
             for (String topic : ofGroup.topics()) {
@@ -261,8 +263,7 @@ public final class LagTracker {
                 }
             }
         });
-        mixed.forEach(report::filters);
-        filterEvents.update(mixed);
+        return mixed;
     }
 
     /** Returns what keeps a row's group from reading its topic, or null if nothing is known to. */

@@ -170,6 +170,10 @@ final class TrackedRow {
     }
 
     /** Makes the next pass observe this row. */
+    long[] offsets() {
+        return offsets.clone();
+    }
+
     void wake() {
         idleIn = null;
     }

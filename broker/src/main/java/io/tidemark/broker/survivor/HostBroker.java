@@ -24,9 +24,6 @@ public interface HostBroker {
     /** Returns the offset after a queue's last message. */
     long queueEnd(GroupQueue position);
 
-    /** Returns when a message was stored, in milliseconds since the epoch, or -1. */
-    long storeMillis(GroupQueue position, long offset);
-
     /**
      * Returns the smaller of an offset and the end that its queue had at a log position. Returns the offset if that is unknown.
      *

@@ -1,6 +1,7 @@
 package io.tidemark.broker.survivor;
 
 import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.report.SkippedRanges;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,7 +21,7 @@ public final class SavedMessages {
     private final AtomicLong total = new AtomicLong();
 
     /** Guarded by itself, as are additions to the total, so that a count never lacks its ranges. */
-    private final SkippedRanges skipped = new SkippedRanges();
+    private final SkippedRanges skipped = new SkippedRanges("");
 
     // The following fields belong to the thread that calls record.
     private long recorded;
@@ -48,17 +49,15 @@ public final class SavedMessages {
     }
 
     /** Adds the messages from one offset up to another, which is excluded. */
-    void add(GroupQueue position, long from, long to, HostBroker broker) {
+    void add(GroupQueue position, long from, long to) {
         if (!observes) {
             total.addAndGet(to - from);
             return;
         }
         logger.info("a consumer skips messages, because its offset counts some that this master never got: " + position
                 + " skips=" + (to - from) + " resume=" + from);
-        long storedMillis = broker.storeMillis(position, from);
-        boolean isBroadcasting = broker.isBroadcasting(position.group);
         synchronized (skipped) {
-            skipped.add(position, from, to - 1, storedMillis, isBroadcasting);
+            skipped.add(position.group, position.topic, position.queueId, from, to - 1);
             total.addAndGet(to - from);
         }
     }

@@ -39,6 +39,9 @@ final class WatchedPosition {
     /** The offset up to which messages have been counted as saved, or have been served to the group. */
     private long countedEnd;
 
+    /** On an observer, a survivor's offset beyond the queue. Its skip ends only where the broker moves it, and the queue grows until then. */
+    private long skippingFrom;
+
     private static final class Reader {
         final ClientConnection connection;
 
@@ -69,6 +72,7 @@ final class WatchedPosition {
     /** Reports a reset. It decides where the group continues. */
     synchronized void reset() {
         wasReset = true;
+        skippingFrom = 0;
         withheld = 0;
         readers.forEach(reader -> reader.survivor = null);
     }
@@ -133,6 +137,10 @@ final class WatchedPosition {
 
     /** Returns what to do with a pull, or null to serve it as it is. */
     synchronized @Nullable Correction pull(ClientConnection connection, Pull pull, long nowNanos) {
+        if (skippingFrom > 0) {
+            count(countedEnd, Math.min(pull.offset, skippingFrom));
+            skippingFrom = watch.broker.queueEnd(position) < pull.offset ? skippingFrom : 0;
+        }
         Reader reader = find(connection);
         if (reader == null) {
             reader = add(
@@ -151,7 +159,7 @@ final class WatchedPosition {
         long commit = pull.commit == Pull.NO_COMMIT ? Pull.NO_COMMIT : commit(reader, pull.commit, true, nowNanos);
         survivor = reader.survivor;
         if (survivor == null) {
-            countedEnd = Math.max(countedEnd, pull.offset);
+            countedEnd = skippingFrom > 0 ? countedEnd : Math.max(countedEnd, pull.offset);
             return null;
         }
         Action action = decide(reader, survivor, pull, nowNanos);
@@ -169,6 +177,8 @@ final class WatchedPosition {
         }
         withheld = 0;
         if (watch.saved.observes) {
+            countedEnd = Math.max(countedEnd, survivor.resume());
+            skippingFrom = watch.broker.queueEnd(position) < pull.offset ? pull.offset : 0;
             reader.survivor = null;
             return Action.SERVE;
         }
@@ -230,10 +240,13 @@ final class WatchedPosition {
 
     /** Counts the messages that a consumer would skip if it continued at an offset. The broker lowers that to the queue's end. */
     private void countSaved(long offset) {
-        long from = offset == 0 ? 0 : Math.max(countedEnd, resumeFor(offset));
+        count(offset == 0 ? 0 : Math.max(countedEnd, resumeFor(offset)), offset);
+    }
+
+    private void count(long from, long offset) {
         long to = offset > from ? Math.min(offset, watch.broker.queueEnd(position)) : from;
         if (to > from) {
-            watch.saved.add(position, from, to, watch.broker);
+            watch.saved.add(position, from, to);
             countedEnd = to;
         }
     }

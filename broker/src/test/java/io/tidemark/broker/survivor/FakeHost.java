@@ -54,11 +54,6 @@ final class FakeHost implements HostBroker {
     }
 
     @Override
-    public long storeMillis(GroupQueue position, long offset) {
-        return 1_000 + offset;
-    }
-
-    @Override
     public long clamp(GroupQueue position, long offset, long logPosition) {
         return Math.min(offset, Math.min(end, logPosition));
     }

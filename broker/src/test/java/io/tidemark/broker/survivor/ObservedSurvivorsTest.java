@@ -36,7 +36,24 @@ class ObservedSurvivorsTest extends SurvivorsFixture {
 
         assertThat(history.get(0))
                 .isEqualTo("skipped: the group never received these messages"
-                        + " (topic=orders stored=1400 queues=0:400-449,1:400-449 group=billing)");
+                        + " (topic=orders queues=0:400-449,1:400-449 group=billing)");
+    }
+
+    @Test
+    void theSkipEndsWhereTheBrokerHasMovedTheConsumer() {
+        promoteAndGrowTo(450);
+        Client survivor = new Client("a", "a@1");
+        assertThat(survivor.push(500, 500)).isEqualTo(SERVED);
+
+        // The queue grows before the broker corrects that pull, and again before it corrects the next.
+        host.end = 453;
+        assertThat(survivor.push(500, 500)).isEqualTo(SERVED);
+        host.end = 470;
+        assertThat(survivor.push(456, 456)).isEqualTo(SERVED);
+        assertThat(survivor.push(470, 470)).isEqualTo(SERVED);
+
+        saved.record(true, SECONDS.toNanos(5));
+        assertThat(history).last().asString().contains("skips=56 ");
     }
 
     @Test

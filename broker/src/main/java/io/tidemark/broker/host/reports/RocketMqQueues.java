@@ -75,8 +75,11 @@ public final class RocketMqQueues implements Queues {
 
     @Override
     public long end(String topic, int queueId) {
-        // The store would create the queue of a deleted topic again.
-        return log.hasTopic(topic) ? log.queueEnd(topic, queueId) : 0;
+        // The store would create the queue of a deleted topic again. A promoted slave can have a topic's queues without
+        // its settings.
+        return log.hasTopic(topic) || store.getConsumeQueueTable().containsKey(topic)
+                ? log.queueEnd(topic, queueId)
+                : 0;
     }
 
     @Override

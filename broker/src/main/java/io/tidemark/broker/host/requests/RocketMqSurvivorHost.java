@@ -84,11 +84,6 @@ public final class RocketMqSurvivorHost implements HostBroker {
     }
 
     @Override
-    public long storeMillis(GroupQueue position, long offset) {
-        return queues.storeMillis(position.topic, position.queueId, offset);
-    }
-
-    @Override
     public long clamp(GroupQueue position, long offset, long logPosition) {
         // Before 4.9.4, the broker sends this consumer to the queue's start. Any later offset could skip more.
         if (!exists(position) || log.restartsQueue(position.topic, position.queueId, offset)) {
