@@ -381,6 +381,31 @@ groups:
           description: 'Start its consumers. If the group or one of its topics is retired, delete those offsets.'
           runbook: docs/operating/alerts.md#tidemarkgroupstopped
 
+      - alert: TidemarkGroupFailing
+        expr: >-
+          max by (job, namespace, group) (
+          tidemark_group_retried_percent and on (job, namespace, instance) tidemark_ready == 1)
+          or on (job, namespace, group) tidemark:held_group_alerts{alertname="TidemarkGroupFailing"}
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Group {{ $labels.group }} fails many of its messages in {{ $labels.job }}'
+          description: 'At least a quarter of the messages that it gets are retries. Check the logs of its consumers.'
+          runbook: docs/operating/alerts.md#tidemarkgroupfailing
+
+      - alert: TidemarkBrokerSkippedMessages
+        expr: >-
+          max by (job, namespace, broker, cause) (tidemark_broker_skipped_messages) > 0
+          or on (job, namespace, broker, cause) tidemark:held_broker_alerts{alertname="TidemarkBrokerSkippedMessages"}
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Groups have skipped messages on broker {{ $labels.broker }} in {{ $labels.job }}'
+          description: '"tidemark redeliver" plans their delivery. The broker deletes them after its fileReservedTime.'
+          runbook: docs/operating/alerts.md#tidemarkbrokerskippedmessages
+
       - alert: TidemarkGroupDeadLetters
         # The rate is the mean of the last five minutes, so a single dead letter fires the alert.
         expr: >-

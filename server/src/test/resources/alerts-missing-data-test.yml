@@ -67,6 +67,10 @@ tests:
         values: '1x14 stale'
       - series: 'tidemark_group_dead_letters_per_minute{job="tidemark", namespace="a", instance="n1", group="billing"}'
         values: '20x14 stale _x29 0x20'
+      - series: 'tidemark_group_retried_percent{job="tidemark", namespace="a", instance="n1", group="billing"}'
+        values: '50x14 stale'
+      - series: 'tidemark_broker_skipped_messages{job="tidemark", namespace="a", instance="n1", broker="broker-a", cause="failover"}'
+        values: '6x14 stale'
       - series: 'tidemark_group_lag_seconds{job="tidemark", namespace="a", instance="n1", group="billing"}'
         values: '90000x14 stale _x29 0x20'
       - series: 'tidemark_group_expired_messages{job="tidemark", namespace="a", instance="n1", group="billing"}'
@@ -126,6 +130,8 @@ tests:
           - {labels: '{alertname="TidemarkGroupStalled"}', value: 1}
           - {labels: '{alertname="TidemarkGroupStopped"}', value: 1}
           - {labels: '{alertname="TidemarkGroupDeadLetters"}', value: 1}
+          - {labels: '{alertname="TidemarkGroupFailing"}', value: 1}
+          - {labels: '{alertname="TidemarkBrokerSkippedMessages"}', value: 1}
           - {labels: '{alertname="TidemarkGroupFarBehind"}', value: 1}
           - {labels: '{alertname="TidemarkGroupMessagesExpired"}', value: 1}
           - {labels: '{alertname="TidemarkGroupOverLagLimit"}', value: 1}

@@ -473,6 +473,10 @@ tests:
         values: '90000x10'
       - series: 'tidemark_group_expired_messages{job="tidemark", instance="n1", group="audit"}'
         values: '500x10'
+      - series: 'tidemark_group_retried_percent{job="tidemark", instance="n1", group="billing"}'
+        values: '50x10'
+      - series: 'tidemark_broker_skipped_messages{job="tidemark", instance="n1", broker="a", cause="failover"}'
+        values: '6x10'
       - series: 'tidemark_group_dead_letters_per_minute{job="tidemark", instance="n1", group="quiet"}'
         values: '0x10'
       - series: 'tidemark_group_lag_seconds{job="tidemark", instance="n1", group="quiet"}'
@@ -480,6 +484,22 @@ tests:
       - series: 'tidemark_group_expired_messages{job="tidemark", instance="n1", group="quiet"}'
         values: '0x10'
     alert_rule_test:
+      - alertname: TidemarkGroupFailing
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, group: billing}
+            exp_annotations:
+              summary: 'Group billing fails many of its messages in tidemark'
+              description: 'At least a quarter of the messages that it gets are retries. Check the logs of its consumers.'
+              runbook: docs/operating/alerts.md#tidemarkgroupfailing
+      - alertname: TidemarkBrokerSkippedMessages
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, broker: a, cause: failover}
+            exp_annotations:
+              summary: 'Groups have skipped messages on broker a in tidemark'
+              description: '"tidemark redeliver" plans their delivery. The broker deletes them after its fileReservedTime.'
+              runbook: docs/operating/alerts.md#tidemarkbrokerskippedmessages
       - alertname: TidemarkGroupDeadLetters
         eval_time: 6m
         exp_alerts:

@@ -45,7 +45,9 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
             return parseStored(reason).fact("reset").equals("lost") ? "reset lost" : "backward move";
         }
         return switch (kind.equals("CLAIM") ? parse(reason).kind() : "") {
-            case SkipNote.KIND -> "skipped messages";
+            case "skipped" -> "skipped messages";
+            case "redelivery", "delivered" -> "redelivery";
+            case "dismissed" -> "dismissal";
             case "mixed-filters" -> "filters";
             default -> kind.toLowerCase(Locale.ROOT);
         };

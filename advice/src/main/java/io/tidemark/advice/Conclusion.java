@@ -45,7 +45,7 @@ record Conclusion(
                         ? ", which prevents losses and repeats"
                         : "")
                 + most.map(broker -> ": " + gain(broker, "repeats")).orElse("") + "."
-                + (losses.stream().anyMatch(Loss::active) ? " Messages can still be lost." + remedies() : "")
+                + (losses.stream().anyMatch(Loss::active) ? " Messages can still be lost." + remedies(losses) : "")
                 + fixes.stream()
                         .filter(fix -> fix.kind().equals(Fix.NO_SPARE))
                         .findFirst()
@@ -62,7 +62,11 @@ record Conclusion(
                         && !REPLICA_IS_DOWN.contains(check.verdict().kind()))) {
             return "Do not switch yet: " + obstacle(unready);
         }
-        return advice() + remedies() + (unready.isEmpty() ? "" : " At the moment, " + obstacle(unready));
+        String advice = advice();
+        // A conclusion has one recommendation. The losses still name their remedies.
+        return advice
+                + (advice.startsWith(SWITCH) ? "" : remedies(losses))
+                + (unready.isEmpty() ? "" : " At the moment, " + obstacle(unready));
     }
 
     private static boolean isFaulty(BrokerState state) {
@@ -70,27 +74,19 @@ record Conclusion(
     }
 
     private String advice() {
-        long prevented = losses.stream()
-                .filter(loss -> loss.prevented() && !loss.hasRemedy())
-                .map(Loss::kind)
-                .distinct()
-                .count();
-        String ways = "prevents " + Words.count(prevented, "way") + " to lose messages that no setting removes.";
+        String ways = prevention(losses);
         long periodMillis =
                 brokers.stream().mapToLong(BrokerSummary::periodMillis).max().orElse(0);
         String period = "only " + Words.duration(periodMillis);
         if (failovers.rows().stream().anyMatch(this::canSkipAgain)) {
-            return SWITCH + "without it, consumers of this site skip messages in a failover."
-                    + (losses.stream().anyMatch(loss -> loss.kind().equals(Loss.SKIPS) && loss.hasRemedy())
-                            ? " A setting of RocketMQ may be enough instead."
-                            : "");
+            return SWITCH + "without it, consumers of this site skip messages in a failover.";
         } else if (most.isEmpty() || periodMillis < PILOT_MIN.toMillis()) {
             return "It is too early to conclude: the figures cover " + period + ", and need at least an hour."
-                    + (prevented == 0 ? "" : " Whatever they show, the full mode " + ways);
+                    + (ways.isEmpty() ? "" : " Whatever they show, the full mode " + ways);
         }
         boolean isBrief = periodMillis < Duration.ofDays(1).toMillis();
         String repeats = gain(most.get(), "would repeat") + (isBrief ? ", going by " + period : "") + ".";
-        if (prevented > 0) {
+        if (!ways.isEmpty()) {
             return SWITCH + "it " + ways + " Also, " + repeats;
         } else if (!brokers.stream().allMatch(Conclusion::gainsLittle)) {
             return SWITCH + repeats;
@@ -104,6 +100,16 @@ record Conclusion(
                         : "");
     }
 
+    /** Returns what only the full mode does about the losses, as the end of a sentence; or "". */
+    static String prevention(List<Loss> losses) {
+        long ways = losses.stream()
+                .filter(loss -> loss.prevented() && !loss.hasRemedy())
+                .map(Loss::kind)
+                .distinct()
+                .count();
+        return ways == 0 ? "" : "prevents " + Words.count(ways, "way") + " to lose messages that no setting removes.";
+    }
+
     /** Whether a failover had skips, and its broker's settings are not known to have removed that risk since. */
     private boolean canSkipAgain(BrokerEvent row) {
         return row.failover() != null
@@ -115,7 +121,7 @@ record Conclusion(
     }
 
     /** Returns the sentences on the present risks that RocketMQ itself can remove, or "". */
-    private String remedies() {
+    static String remedies(List<Loss> losses) {
         List<Loss> removable = losses.stream()
                 .filter(loss -> loss.active() && loss.hasRemedy())
                 .toList();
@@ -131,13 +137,17 @@ record Conclusion(
 
     private static boolean gainsLittle(BrokerSummary broker) {
         boolean isAlone = broker.members().size() == 1 && broker.running() != null;
-        return isBelow(broker.running(), LITTLE_MESSAGES)
-                && isBelow(broker.restarted(), isAlone ? LITTLE_MESSAGES_ALONE : LITTLE_MESSAGES);
+        return isLittle(broker.running(), false) && isLittle(broker.restarted(), isAlone);
     }
 
-    private static boolean isBelow(@Nullable Repeats repeats, long messages) {
-        return repeats == null
-                || (repeats.meanGain() < messages && repeats.peakWithout() - repeats.peakWith() < 10 * messages);
+    private static boolean isLittle(@Nullable Repeats repeats, boolean isAlone) {
+        return repeats == null || isLittle(repeats.meanGain(), repeats.peakWithout() - repeats.peakWith(), isAlone);
+    }
+
+    /** Whether it gains little to avoid these repeats. */
+    static boolean isLittle(long mean, long peak, boolean isAlone) {
+        long messages = isAlone ? LITTLE_MESSAGES_ALONE : LITTLE_MESSAGES;
+        return mean < messages && peak < 10 * messages;
     }
 
     private static String obstacle(List<BrokerSummary> unready) {
@@ -155,7 +165,7 @@ record Conclusion(
 
     /** Names the peak if only that makes the gain more than little. */
     private static String peak(@Nullable Repeats repeats) {
-        return repeats == null || repeats.meanGain() >= LITTLE_MESSAGES || isBelow(repeats, LITTLE_MESSAGES)
+        return repeats == null || repeats.meanGain() >= LITTLE_MESSAGES || isLittle(repeats, false)
                 ? ""
                 : " (" + Words.number(repeats.peakWithout() - repeats.peakWith()) + " fewer at the peak)";
     }

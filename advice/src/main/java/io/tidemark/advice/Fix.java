@@ -8,6 +8,7 @@ import io.tidemark.core.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /**
  * One thing to fix on a broker: the cause of its state, a notice, or an exception to its verdict.
@@ -21,6 +22,9 @@ public record Fix(String broker, Urgency urgency, String kind, String problem, S
     private static final long NOTICE_URGENT_MILLIS = 3_600_000;
 
     private static final long NOTICE_SHOWN_MILLIS = 24 * 3_600_000;
+
+    /** The notices of faults that a ready broker no longer has, and that leave nothing to repair. */
+    private static final Set<String> HEALING_NOTICES = Set.of("stalled-slave", "no-role");
 
     /** Worst first. */
     public enum Urgency {
@@ -69,7 +73,8 @@ public record Fix(String broker, Urgency urgency, String kind, String problem, S
         if (claim != null
                 && claim.notice() != null
                 && claim.noticeAgeMillis() != null
-                && claim.noticeAgeMillis() <= NOTICE_SHOWN_MILLIS) {
+                && claim.noticeAgeMillis() <= NOTICE_SHOWN_MILLIS
+                && !(state.isReady() && HEALING_NOTICES.contains(String.valueOf(claim.noticeKind())))) {
             fixes.add(ofNotice(broker, String.valueOf(claim.noticeKind()), claim.notice(), claim.noticeAgeMillis()));
         }
         facts.check().uncovered().stream()

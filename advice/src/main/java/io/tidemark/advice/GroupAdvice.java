@@ -148,16 +148,17 @@ public final class GroupAdvice {
                         "If that is intended, plan removing its offsets:",
                         topic);
             case REMOVED_QUEUE ->
-                add("The group has "
-                        + (queues.isEmpty()
-                                ? "unread messages"
-                                : Words.count(
-                                        queues.stream()
-                                                .mapToLong(queue -> orZero(queue.stranded()))
-                                                .sum(),
-                                        "unread message"))
-                        + " in removed queues (" + named
-                        + "), which lag does not count. Raise the topic's readQueueNums until they are consumed.");
+                add(
+                        "The group has "
+                                + (queues.isEmpty()
+                                        ? "unread messages"
+                                        : Words.count(
+                                                queues.stream()
+                                                        .mapToLong(queue -> orZero(queue.stranded()))
+                                                        .sum(),
+                                                "unread message"))
+                                + " in removed queues (" + named
+                                + "), which lag does not count. Raise the topic's readQueueNums until they are consumed. If a failover has lost the topic, create it again.");
             case MIXED_FILTERS ->
                 add(
                         "The group drops messages of " + topic + ", because its consumers have different filters"
@@ -239,6 +240,11 @@ public final class GroupAdvice {
     }
 
     private void explainLosses() {
+        if (summary.retriedPercent() != null) {
+            add("Retries are " + summary.retriedPercent()
+                    + " % of the messages that it gets. The consumers' logs say why they fail. After"
+                    + " its last retry, a message becomes a dead letter.");
+        }
         if (orZero(summary.deadLettersPerMinute()) > 0) {
             add("Its consumers give up on " + Words.count(orZero(summary.deadLettersPerMinute()), "message")
                     + " per minute. They are in the topic %DLQ%" + summary.group()

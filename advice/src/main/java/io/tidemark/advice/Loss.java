@@ -35,9 +35,9 @@ public record Loss(
     static final String DLEDGER = "dledger-recovery";
 
     /** Returns the losses of all brokers. Brokers with the same sentences share an entry. */
-    static List<Loss> of(List<BrokerFacts> facts) {
+    static List<Loss> of(List<ReplicaSet> brokers) {
         Map<String, Loss> byText = new LinkedHashMap<>();
-        for (BrokerFacts broker : facts) {
+        for (ReplicaSet broker : brokers) {
             for (Loss loss : new LossRules(broker).apply()) {
                 byText.merge(loss.text + loss.remedy + loss.cost, loss, Loss::join);
             }

@@ -1,6 +1,5 @@
 package io.tidemark.advice;
 
-import io.tidemark.core.protocol.verdict.MemberReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,21 +9,24 @@ import java.util.stream.Stream;
 /** Derives a broker's {@link Loss losses} from the settings and releases of its members. Used once. */
 final class LossRules {
 
-    private final BrokerFacts facts;
+    private final ReplicaSet replicas;
     private final String broker;
     private final boolean hasController;
     private final boolean hasDledger;
     private final boolean hasSlaves;
     private final List<Loss> found = new ArrayList<>();
 
-    LossRules(BrokerFacts facts) {
-        this.facts = facts;
-        this.broker = facts.check().verdict().broker();
-        this.hasController =
-                facts.reports().stream().anyMatch(report -> report.settings().contains("enableControllerMode=true"));
-        this.hasDledger =
-                facts.reports().stream().anyMatch(report -> report.settings().contains("enableDLegerCommitLog=true"));
-        this.hasSlaves = facts.check().verdict().members().size() > 1;
+    LossRules(ReplicaSet replicas) {
+        this.replicas = replicas;
+        this.broker = replicas.broker();
+        this.hasController = isSetOnAny("enableControllerMode=true");
+        this.hasDledger = isSetOnAny("enableDLegerCommitLog=true");
+        this.hasSlaves = replicas.hasSlaves();
+    }
+
+    private boolean isSetOnAny(String setting) {
+        return replicas.replicas().stream()
+                .anyMatch(replica -> replica.settings().contains(setting));
     }
 
     List<Loss> apply() {
@@ -127,20 +129,19 @@ final class LossRules {
 
     /** Adds a loss that the full mode prevents, unless the verdict has an exception of this kind. */
     private void add(String kind, String cause, String exception, String problem, LossRemedy remedy) {
-        boolean isPrevented =
-                facts.check().uncovered().stream().noneMatch(each -> each.kind().equals(exception));
+        boolean isPrevented = !replicas.exceptions().contains(exception);
         String outlook = !isPrevented
                 ? "The full mode does not prevent this until you fix " + exception + "."
-                : isProtected()
-                        ? "The full mode is on, and prevents this."
-                        : facts.check().verdict().observing()
-                                ? "The full mode would prevent this."
-                                : "The full mode prevents this while the broker is protected.";
+                : switch (replicas.protection()) {
+                    case ON -> "The full mode is on, and prevents this.";
+                    case OFF -> "The full mode would prevent this.";
+                    case INTERRUPTED -> "The full mode prevents this while the broker is protected.";
+                };
         found.add(loss(kind, cause, isPrevented, problem, outlook, remedy));
     }
 
     private boolean isProtected() {
-        return BrokerState.of(facts.check()) == BrokerState.PROTECTED;
+        return replicas.protection() == ReplicaSet.Protection.ON;
     }
 
     private Loss loss(
@@ -162,23 +163,23 @@ final class LossRules {
         return List.of(new Loss(List.of(broker), kind, "", false, text, text, "", false, "", ""));
     }
 
-    private Stream<MemberReport> possibleMasters() {
-        return facts.reports().stream()
-                .filter(report -> !report.settings().isEmpty())
-                .filter(report ->
-                        hasController || hasDledger || !report.settings().contains("brokerRole=SLAVE"));
+    private Stream<ReplicaSet.Replica> possibleMasters() {
+        return replicas.replicas().stream()
+                .filter(replica -> !replica.settings().isEmpty())
+                .filter(replica ->
+                        hasController || hasDledger || !replica.settings().contains("brokerRole=SLAVE"));
     }
 
     private Optional<String> setting(String pattern) {
         return possibleMasters()
-                .flatMap(report -> report.settings().stream())
+                .flatMap(replica -> replica.settings().stream())
                 .filter(setting -> setting.matches(pattern))
                 .findFirst();
     }
 
     private Optional<String> release(String pattern) {
-        return facts.reports().stream()
-                .map(MemberReport::rocketMqVersion)
+        return replicas.replicas().stream()
+                .map(ReplicaSet.Replica::release)
                 .filter(version -> version.matches(pattern))
                 .findFirst()
                 .map("RocketMQ "::concat);

@@ -1,7 +1,5 @@
 package io.tidemark.advice;
 
-import io.tidemark.core.text.Words;
-
 /**
  * The messages that one failover would have repeated in a period, without Tidemark and with it.
  *
@@ -10,11 +8,5 @@ import io.tidemark.core.text.Words;
 public record Repeats(long meanWithout, long peakWithout, long peakMillis, long meanWith, long peakWith) {
     long meanGain() {
         return Math.max(0, meanWithout - meanWith);
-    }
-
-    String inWords() {
-        String time = peakMillis == 0 || peakWithout == 0 ? "" : " at " + Words.time(peakMillis);
-        return Words.count(meanWithout, "message") + " without Tidemark (peak " + Words.number(peakWithout) + time
-                + "), and " + Words.number(meanWith) + " with it (peak " + Words.number(peakWith) + ")";
     }
 }

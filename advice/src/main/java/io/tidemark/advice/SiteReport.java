@@ -57,6 +57,8 @@ public record SiteReport(
     public record Failovers(List<BrokerEvent> rows, String note) {
         public static final Failovers UNREAD = new Failovers(List.of(), "");
 
+        private static final String LEFT_OUT = "The failovers are left out: ";
+
         public static Failovers of(List<BrokerEvent.Source> events, boolean complete) {
             List<BrokerEvent> rows = BrokerEvent.join(events).stream()
                     .filter(row -> row.failover() != null)
@@ -67,7 +69,11 @@ public record SiteReport(
         }
 
         public static Failovers unreadable(String why) {
-            return new Failovers(List.of(), "The failovers are left out: " + Words.sentence(why));
+            return new Failovers(List.of(), LEFT_OUT + Words.sentence(why));
+        }
+
+        public boolean wereRead() {
+            return !note.startsWith(LEFT_OUT);
         }
     }
 
@@ -105,7 +111,7 @@ public record SiteReport(
         boolean isPilot = facts.stream()
                 .map(BrokerFacts::check)
                 .anyMatch(check -> check.verdict().observing() || BrokerState.of(check) == BrokerState.OBSERVING);
-        List<Loss> losses = Loss.of(facts);
+        List<Loss> losses = Loss.of(facts.stream().map(ReplicaSet::of).toList());
         List<Skip> skips = history.skips(timeMillis, facts, failovers);
         Conclusion conclusion = new Conclusion(brokers, most, fixes, losses, failovers);
         return new SiteReport(

@@ -4,6 +4,7 @@ import io.tidemark.core.text.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,30 +12,44 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The events of the history that say which messages were skipped, and which of them were replayed. */
-public record SkipHistory(List<Noted> notes, List<Reset> resets) {
-    public static final SkipHistory NONE = new SkipHistory(List.of(), List.of());
+/**
+ * The events of the history that say which messages were skipped, and which of them were delivered or dismissed since.
+ *
+ * @param dismissals by broker, the revision at which its skips without offsets were last dismissed
+ */
+public record SkipHistory(List<Noted> notes, List<Reset> resets, Map<String, Long> dismissals) {
+
+    public static final SkipHistory NONE = new SkipHistory(List.of(), List.of(), Map.of());
 
     private static final int LISTED_MAX = 100;
 
     /** RocketMQ's default {@code fileReservedTime}. */
     private static final long RESERVED_HOURS = 72;
 
-    public record Noted(long revision, long timeMillis, String broker, SkipNote note) {}
+    public record Noted(long revision, long timeMillis, String broker, SkipNote note) {
+        private Queue queue(Skip.Range range) {
+            return new Queue(broker, note.group(), note.topic(), range.queueId());
+        }
+    }
 
     /** One queue's part of a reset. */
     public record Reset(long revision, Queue queue, long offset) {}
 
     public record Queue(String broker, String group, String topic, int queueId) {}
 
-    private record Key(String broker, String group, String topic, Skip.State state) {}
+    /** An event that ends the findings of earlier events within some offsets. */
+    private record Ending(long revision, long from, long to, Skip.State state) {}
+
+    private record Key(String broker, String group, String topic, boolean byFilters, Skip.State state) {}
+
+    private record Part(long timeMillis, Skip.Range range) {}
 
     /** Returns the skips of the brokers in {@code facts}, the open ones first. */
-    List<Skip> skips(long nowMillis, List<BrokerFacts> facts, SiteReport.Failovers failovers) {
+    public List<Skip> skips(long nowMillis, List<BrokerFacts> facts, SiteReport.Failovers failovers) {
         Map<String, BrokerFacts> brokers = facts.stream()
                 .collect(Collectors.toMap(broker -> broker.check().verdict().broker(), broker -> broker));
         List<Skip> known = byState(nowMillis, brokers).entrySet().stream()
-                .map(entry -> skip(entry.getKey(), entry.getValue(), brokers))
+                .map(entry -> skip(entry.getKey(), entry.getValue()))
                 .sorted(Comparator.comparing(Skip::state).thenComparingLong(skip -> -skip.timeMillis()))
                 .toList();
         List<Skip> listed = known.subList(0, Math.min(known.size(), LISTED_MAX));
@@ -51,79 +66,126 @@ public record SkipHistory(List<Noted> notes, List<Reset> resets) {
                 .toList();
     }
 
-    /** Divides the notes into one for each range. */
-    private Map<Key, List<Noted>> byState(long nowMillis, Map<String, BrokerFacts> brokers) {
-        Map<Queue, List<Reset>> byQueue = resets.stream().collect(Collectors.groupingBy(Reset::queue));
-        Map<Key, List<Noted>> parts = new LinkedHashMap<>();
+    private Map<Key, List<Part>> byState(long nowMillis, Map<String, BrokerFacts> brokers) {
+        Map<Queue, List<Ending>> endings = endings();
+        Map<Key, List<Part>> parts = new LinkedHashMap<>();
         for (Noted noted : notes) {
             SkipNote note = noted.note;
             BrokerFacts broker = brokers.get(noted.broker);
-            if (broker == null) {
+            if (broker == null || note.kind() != SkipNote.Kind.SKIPPED) {
                 continue;
             }
             boolean isExpired = noted.timeMillis < keptSince(nowMillis, broker);
             for (Skip.Range range : note.ranges()) {
-                boolean isReplayed = byQueue
-                        .getOrDefault(new Queue(noted.broker, note.group(), note.topic(), range.queueId()), List.of())
-                        .stream()
-                        .anyMatch(reset -> reset.revision > noted.revision && reset.offset <= range.from());
-                Skip.State state = isExpired ? Skip.State.EXPIRED : isReplayed ? Skip.State.REPLAYED : Skip.State.OPEN;
-                SkipNote part = new SkipNote(
-                        note.group(), note.topic(), note.storedMillis(), note.broadcasting(), List.of(range));
-                parts.computeIfAbsent(
-                                new Key(noted.broker, note.group(), note.topic(), state), key -> new ArrayList<>())
-                        .add(new Noted(noted.revision, noted.timeMillis, noted.broker, part));
+                List<Ending> later = endings.getOrDefault(noted.queue(range), List.of()).stream()
+                        .filter(ending -> ending.revision > noted.revision)
+                        .toList();
+                divide(range, later)
+                        .forEach((part, state) -> parts.computeIfAbsent(
+                                        new Key(
+                                                noted.broker,
+                                                note.group(),
+                                                note.topic(),
+                                                note.byFilters(),
+                                                isExpired ? Skip.State.EXPIRED : state),
+                                        key -> new ArrayList<>())
+                                .add(new Part(noted.timeMillis, part)));
             }
         }
         return parts;
     }
 
-    private static Skip skip(Key key, List<Noted> parts, Map<String, BrokerFacts> brokers) {
-        SkipNote whole = new SkipNote(
-                key.group,
-                key.topic,
-                parts.stream().mapToLong(part -> part.note.storedMillis()).min().orElseThrow(),
-                parts.stream().anyMatch(part -> part.note.broadcasting()),
-                parts.stream()
-                        .flatMap(part -> part.note.ranges().stream())
-                        .sorted(Comparator.comparingInt(Skip.Range::queueId).thenComparingLong(Skip.Range::from))
-                        .toList());
-        Replay replay = switch (key.state) {
-            case OPEN -> Replay.of(whole, key.broker, brokers);
-            case REPLAYED ->
-                Replay.without("The group has since been reset to receive them. Check that it did: an observing broker"
-                        + " loses a reset if it fails before the consumers have read it.");
-            case EXPIRED ->
-                Replay.without("They are older than the broker's fileReservedTime, so it may have deleted them.");
-        };
-        long messages = Skip.count(whole.ranges());
+    /** A reset delivers all messages from its offset on. */
+    private Map<Queue, List<Ending>> endings() {
+        Map<Queue, List<Ending>> endings = new HashMap<>();
+        resets.forEach(reset -> endings.computeIfAbsent(reset.queue, first -> new ArrayList<>())
+                .add(new Ending(reset.revision, reset.offset, Long.MAX_VALUE, Skip.State.REPLAYED)));
+        for (Noted noted : notes) {
+            if (noted.note.kind() != SkipNote.Kind.SKIPPED) {
+                Skip.State state =
+                        noted.note.kind() == SkipNote.Kind.DELIVERED ? Skip.State.DELIVERED : Skip.State.DISMISSED;
+                noted.note
+                        .ranges()
+                        .forEach(range -> endings.computeIfAbsent(noted.queue(range), first -> new ArrayList<>())
+                                .add(new Ending(noted.revision, range.from(), range.to(), state)));
+            }
+        }
+        endings.values().forEach(all -> all.sort(Comparator.comparingLong(Ending::from)));
+        return endings;
+    }
+
+    /** Returns the state of each part of a range. The endings are ordered by their first offsets. */
+    private static Map<Skip.Range, Skip.State> divide(Skip.Range range, List<Ending> endings) {
+        Map<Skip.Range, Skip.State> parts = new LinkedHashMap<>();
+        long next = range.from();
+        for (Ending ending : endings) {
+            long from = Math.max(next, ending.from);
+            long to = Math.min(range.to(), ending.to);
+            if (from <= to) {
+                if (next < from) {
+                    parts.put(new Skip.Range(range.queueId(), next, from - 1), Skip.State.OPEN);
+                }
+                parts.put(new Skip.Range(range.queueId(), from, to), ending.state);
+                next = to + 1;
+            }
+        }
+        if (next <= range.to()) {
+            parts.put(new Skip.Range(range.queueId(), next, range.to()), Skip.State.OPEN);
+        }
+        return parts;
+    }
+
+    private static Skip skip(Key key, List<Part> parts) {
+        List<Skip.Range> ranges = Skip.merged(parts.stream().map(Part::range).toList());
+        // A failover's count has an offset twice if two notes have it.
+        long messages = Skip.count(parts.stream().map(Part::range).toList());
+        boolean isOpen = key.state == Skip.State.OPEN;
+        String what = Skip.describe(messages, key.topic, key.broker);
         return new Skip(
                 key.broker,
                 key.group,
                 key.topic,
-                parts.stream().mapToLong(Noted::timeMillis).max().orElseThrow(),
+                parts.stream().mapToLong(Part::timeMillis).max().orElseThrow(),
                 messages,
                 key.state,
-                whole.ranges(),
-                "Group " + key.group + (key.state == Skip.State.OPEN ? " never received " : " skipped ")
-                        + Skip.describe(messages, key.topic, key.broker) + ".",
-                replay.advice(),
-                replay.commands());
+                ranges,
+                "Group " + key.group
+                        + (key.byFilters
+                                ? " may have dropped any of " + what + ", because its consumers' filters differed."
+                                : (isOpen ? " never received " : " skipped ") + what + "."),
+                List.of(advice(key.state)),
+                isOpen ? List.of(List.of("tidemark", "redeliver", "--group", key.group)) : List.of(),
+                key.byFilters ? Skip.FILTERS : Skip.FAILOVER);
     }
 
-    /** Returns what a broker has counted beyond the given skips. */
-    private static Optional<Skip> unlisted(
+    private static String advice(Skip.State state) {
+        return switch (state) {
+            case OPEN -> "Plan their delivery:";
+            case DELIVERED -> "They were sent to the group's retry topic.";
+            case REPLAYED ->
+                "The group has since been reset to receive them. Check that it did: an observing broker"
+                        + " loses a reset if it fails before the consumers have read it.";
+            case DISMISSED -> "An operator has dismissed them. The group's history has the reason.";
+            case EXPIRED -> "They are older than the broker's fileReservedTime, so it may have deleted them.";
+        };
+    }
+
+    /** Returns what a broker has counted beyond the given skips, unless that was dismissed since its last failover. */
+    private Optional<Skip> unlisted(
             List<Skip> skips, BrokerFacts facts, SiteReport.Failovers failovers, long sinceMillis) {
         String broker = facts.check().verdict().broker();
         List<BrokerEvent> rows = failovers.rows().stream()
                 .filter(row -> row.broker().equals(broker) && row.timeMillis() >= sinceMillis && row.skipped() > 0)
                 .toList();
         long listed = skips.stream()
-                .filter(skip -> skip.broker().equals(broker) && skip.state() != Skip.State.EXPIRED)
+                .filter(skip -> skip.broker().equals(broker)
+                        && skip.state() != Skip.State.EXPIRED
+                        && skip.cause().equals(Skip.FAILOVER))
                 .mapToLong(Skip::messages)
                 .sum();
         long unlisted = rows.stream().mapToLong(BrokerEvent::skipped).sum() - listed;
         return unlisted <= 0
+                        || dismissals.getOrDefault(broker, 0L) > rows.get(0).revision()
                 ? Optional.empty()
                 : Optional.of(new Skip(
                         broker,
@@ -139,7 +201,8 @@ public record SkipHistory(List<Noted> notes, List<Reset> resets) {
                                 "This list is limited in size, and events that were recorded before 0.8.0 have no offsets.",
                                 "Search the master's broker.log for 'never got'. Each such line names a group and a queue,"
                                         + " and resume= is the offset to reset it to."),
-                        List.of()));
+                        List.of(),
+                        Skip.FAILOVER));
     }
 
     private static long keptSince(long nowMillis, BrokerFacts broker) {

@@ -10,6 +10,7 @@ import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,64 +19,67 @@ import org.junit.jupiter.api.Test;
 class SkipTest {
     private final List<SkipHistory.Noted> notes = new ArrayList<>();
     private final List<SkipHistory.Reset> resets = new ArrayList<>();
-    private final List<BrokerFacts> others = new ArrayList<>();
-    private String settings = "useServerSideResetOffset=true fileReservedTime=48";
+    private final Map<String, Long> dismissals = new HashMap<>();
+    private final String settings = "fileReservedTime=48";
     private long counted;
     private long nowMillis;
 
     @Test
-    void eachQueueIsResetOnceToItsFirstSkippedOffsetOnThePresentMaster() {
+    void aGroupsSkipsHaveOneCommandAndJoinedRanges() {
         skip(10, "billing", "queues=1:200-204,0:100-124");
-        skip(20, "billing", "queues=0:300-320");
+        skip(20, "billing", "queues=0:125-145");
 
         assertThat(report().skipped()).isEqualTo("Consumers never received 51 messages after a failover.");
-        assertThat(commands())
-                .containsExactly(
-                        "mqadmin resetOffsetByTime -g billing -t orders -b n:1 -q 0 -o 100 -s now",
-                        "mqadmin resetOffsetByTime -g billing -t orders -b n:1 -q 1 -o 200 -s now");
+        assertThat(commands()).containsExactly("tidemark redeliver --group billing");
+        assertThat(report().skips().get(0).ranges())
+                .containsExactly(new Skip.Range(0, 100, 145), new Skip.Range(1, 200, 204));
     }
 
     @Test
-    void offset0IsReachedByTime() {
-        skip(10, "billing", "queues=0:0-4,1:7-9");
-
-        assertThat(commands()).containsExactly("mqadmin resetOffsetByTime -g billing -t orders -s 0");
-    }
-
-    @Test
-    void withoutServerSideResetsTheTopicMovesOnlyBack() {
-        settings = "useServerSideResetOffset=false";
-        skip(10, "billing", "queues=0:100-124");
-        assertThat(commands()).containsExactly("mqadmin resetOffsetByTime -g billing -t orders -s 4999 -f false");
-        assertThat(report().skips().get(0).advice()).noneMatch(text -> text.contains("would skip"));
-
-        others.add(broker("b", "useServerSideResetOffset=true"));
-        assertThat(report().skips().get(0).advice()).anyMatch(text -> text.contains("also on b,"));
-    }
-
-    @Test
-    void noCommandIsOfferedThatMayNotWork() {
-        skip(10, "caches", "broadcasting=true queues=0:100-124");
-        assertThat(commands()).isEmpty();
-
-        settings = "brokerRole=ASYNC_MASTER";
-        skip(11, "billing", "queues=0:100-124");
-        assertThat(commands()).isEmpty();
-    }
-
-    @Test
-    void onlyALaterResetToTheFirstOffsetClosesARange() {
+    void aLaterResetClosesTheOffsetsFromItsTargetOn() {
         skip(10, "billing", "queues=0:100-124,1:200-204");
         reset(9, 0, 100);
         reset(11, 0, 101);
         reset(12, 1, 200);
-        assertThat(report().skips())
-                .map(skip -> skip.state() + " " + skip.messages())
-                .containsExactly("OPEN 25", "REPLAYED 5");
+        assertThat(states()).containsExactly("OPEN 1", "REPLAYED 29");
 
         reset(13, 0, 90);
+
         assertThat(report().skipped()).isEmpty();
         assertThat(commands()).isEmpty();
+    }
+
+    @Test
+    void aDeliveryOrDismissalClosesExactlyItsOffsetsOfEarlierSkips() {
+        settle(9, "delivered", new Skip.Range(0, 0, 500));
+        skip(10, "billing", "queues=0:100-124");
+        settle(11, "delivered", new Skip.Range(0, 100, 109));
+        settle(12, "dismissed", new Skip.Range(0, 120, 130));
+        settle(13, "delivered", new Skip.Range(1, 110, 119));
+
+        assertThat(states()).containsExactly("OPEN 10", "DELIVERED 10", "DISMISSED 5");
+        assertThat(report().skips().get(0).ranges()).containsExactly(new Skip.Range(0, 110, 119));
+    }
+
+    @Test
+    void whatDifferentFiltersHavePassedIsNoCertainSkip() {
+        skip(10, "billing", "cause=filters queues=0:100-124");
+        counted = 3;
+
+        assertThat(report().skipped())
+                .isEqualTo(
+                        "Consumers never received 3 messages after a failover. Consumers with different filters may have dropped any of 25 messages.");
+    }
+
+    @Test
+    void skipsWithoutOffsetsAreDismissedUntilTheNextFailover() {
+        counted = 3;
+        dismissals.put("a", 98L);
+        assertThat(states()).containsExactly("OPEN 3");
+
+        dismissals.put("a", 100L);
+
+        assertThat(states()).isEmpty();
     }
 
     @Test
@@ -118,6 +122,18 @@ class SkipTest {
         counted += Skip.count(note.ranges());
     }
 
+    private void settle(long revision, String kind, Skip.Range range) {
+        String reason = kind + ": " + SkipNote.text("why (really)", "billing", "orders", range);
+        notes.add(new SkipHistory.Noted(
+                revision, 0, "a", SkipNote.parse("billing", reason).orElseThrow()));
+    }
+
+    private List<String> states() {
+        return report().skips().stream()
+                .map(skip -> skip.state() + " " + skip.messages())
+                .toList();
+    }
+
     private void reset(long revision, int queueId, long offset) {
         resets.add(new SkipHistory.Reset(revision, new SkipHistory.Queue("a", "billing", "orders", queueId), offset));
     }
@@ -130,7 +146,7 @@ class SkipTest {
     }
 
     private SiteReport report() {
-        List<BrokerFacts> facts = new ArrayList<>(others);
+        List<BrokerFacts> facts = new ArrayList<>();
         facts.add(broker("a", settings));
         var count =
                 new BrokerEvent.Source(99, 0, "a", "survivors: any (master=s:1 skips=" + counted + " mode=observe)");
@@ -139,7 +155,7 @@ class SkipTest {
                 facts,
                 List.of(),
                 SiteReport.Failovers.of(List.of(count), true),
-                new SkipHistory(notes, resets));
+                new SkipHistory(notes, resets, dismissals));
         assertThat(SiteReport.decode(JsonBody.encode(Map.of("report", report)))).isEqualTo(report);
         return report;
     }

@@ -20,7 +20,10 @@ import io.tidemark.cli.offline.RestoreCommand;
 import io.tidemark.cli.offset.OffsetsCommand;
 import io.tidemark.cli.output.CommandGroup;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.scan.ScanCommand;
 import io.tidemark.cli.site.SiteCommand;
+import io.tidemark.cli.skip.RedeliverCommand;
+import io.tidemark.cli.status.StatusCommand;
 import io.tidemark.core.version.BuildVersion;
 import java.util.HashMap;
 import java.util.List;
@@ -58,9 +61,12 @@ final class TidemarkCommand {
 
     /** The subcommands, in the order of the help. Each name is also in its command's annotation. */
     private static final List<String> NAMES = List.of(
+            "scan",
+            "status",
             "groups",
             "offsets",
             "undo",
+            "redeliver",
             "bookmarks",
             "brokers",
             "cluster",
@@ -121,6 +127,9 @@ final class TidemarkCommand {
 
     private static Object subcommand(String name, Terminal terminal) {
         return switch (name) {
+            case "scan" -> new ScanCommand(terminal);
+            case "status" -> new StatusCommand(terminal);
+            case "redeliver" -> new RedeliverCommand(terminal);
             case "groups" -> new GroupsCommand();
             case "offsets" -> new OffsetsCommand();
             case "undo" -> new UndoCommand(terminal);

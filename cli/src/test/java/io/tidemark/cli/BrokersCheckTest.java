@@ -52,16 +52,10 @@ class BrokersCheckTest {
         CommandRun text = command("check");
         assertThat(text.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(text.out().replaceAll("\\s+", " "))
-                .contains(
-                        "b: UNPROTECTED",
-                        "Remedy: Fix.",
-                        "a.b",
-                        "5.3.3",
-                        "about 1,600 messages without Tidemark, and 4 with it.",
-                        "also repeat their last pull, and usually the messages of up to 0.3 s before that.")
-                .doesNotContain("exception", "covered")
+                .contains("b: UNPROTECTED", "Remedy: Fix.", "a.b", "5.3.3")
+                .doesNotContain("1,600", "exception", "covered")
                 .containsOnlyOnce("Cause.");
-        assertThat(text.out()).contains("If all consumers restart");
+        assertThat(text.out()).doesNotContain("If all consumers restart");
         assertThat(command("check -o csv").out())
                 .endsWith(
                         "b,UNPROTECTED,k,Cause.,Fix.,failover,false,1600,4,a.b,slave,s:1,reporting,full,1.2.3,5.3.3,25,UNPROTECTED,,0,,false,,,,,\n");
@@ -85,8 +79,7 @@ class BrokersCheckTest {
                         "To fix: =Late. 1,002 groups: a, b\\u001b and 1,000 more.",
                         "Remedy: Commit.",
                         "To fix: POP. On m:1, s:1.",
-                        "Remedy: Unset.",
-                        "4 with it, plus currently 550 that pull consumers have not committed, not counting the things to fix");
+                        "Remedy: Unset.");
         assertThat(command("check -o csv").out())
                 .contains(",memberVerdict,uncoveredKinds,uncoveredRepeats,uncovered,wouldBeProtected,")
                 .contains(",PROTECTED,late-commits; pop-records,,\"'=Late. 1,002 groups: a, b\\u001b and")
@@ -96,9 +89,10 @@ class BrokersCheckTest {
     }
 
     @Test
-    void theEffectOnConsumersComesFirstAndALegendLast() {
+    void theEffectOnConsumersComesFirstAndALegendOnRequest() {
         responds(broker(Verdict.UNPROTECTED, "reporting", 0));
-        assertThat(command("check").out().lines().toList())
+        assertThat(command("check").out()).doesNotContain("BEHIND  how long");
+        assertThat(command("check --explain").out().lines().toList())
                 .startsWith(
                         "b: UNPROTECTED", "  A failover now could make consumers repeat messages, as without Tidemark.")
                 .anyMatch(line -> line.startsWith("BEHIND  how long"));
@@ -122,17 +116,6 @@ class BrokersCheckTest {
             assertThat(command(words).exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         }
         assertThat(command("check c").err()).doesNotContain("Wrong key.");
-    }
-
-    @Test
-    void theFigureIsQualifiedWithoutACount() {
-        responds(broker(Verdict.PROTECTED, "reporting", 0));
-        uncovered = List.of(new Uncovered("late-commits", "Late.", "Commit.", List.of("m:1"), List.of(), 1, -1));
-        assertThat(command("check").out().replaceAll("\\s+", " "))
-                .contains("4 with it, plus the messages that pull consumers have not committed.", "Late. 1 group.");
-        uncovered = List.of(new Uncovered("pop-records", "POP.", "Unset.", List.of(), List.of(), 0, -1));
-        assertThat(command("check").out().replaceAll("\\s+", " "))
-                .contains("4 with it, not counting the things to fix.");
     }
 
     @Test

@@ -93,9 +93,9 @@ class GroupLagTest {
         reportsLag();
 
         assertThat(node.run("groups list -o csv").out()).isEqualTo("""
-                group,topics,positions,brokers,moved,committed,status,lag,lagMillis,consumers,deadLetters,deadLettersPerMinute,expired,unknownMillis,causes,stranded,uncommitted,inPerSecond,outPerSecond,catchUpMillis
-                audit,1,1,1,,,IDLE,,,,,,,,,,,,,
-                billing,1,2,1,2026-01-01T00:00:00Z,2026-01-01T00:00:00Z,STALLED,900,725000,,,,,,,,,,,
+                group,topics,positions,brokers,moved,committed,status,lag,lagMillis,consumers,deadLetters,deadLettersPerMinute,expired,unknownMillis,causes,stranded,uncommitted,inPerSecond,outPerSecond,catchUpMillis,retriedPercent
+                audit,1,1,1,,,IDLE,,,,,,,,,,,,,,
+                billing,1,2,1,2026-01-01T00:00:00Z,2026-01-01T00:00:00Z,STALLED,900,725000,,,,,,,,,,,,
                 """);
         assertThat(node.run("groups list --status stalled,stopped").rows())
                 .hasSize(2)
@@ -129,7 +129,8 @@ class GroupLagTest {
                 null,
                 12.5,
                 250.0,
-                90_000L);
+                90_000L,
+                null);
     }
 
     @Test
@@ -154,7 +155,7 @@ class GroupLagTest {
         byte[] body = described(group("billing", GroupStatus.OK, null, null, 40), List.of(), List.of(unread));
         node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body);
 
-        assertThat(node.run("groups describe billing").err())
+        assertThat(node.run("groups describe billing --explain").err())
                 .contains(
                         "is OK, but dead letters",
                         "200 messages in total",
@@ -206,7 +207,6 @@ class GroupLagTest {
                 .contains(
                         "billing is STALLED: messages wait in a queue that its consumers do not move.",
                         "Its lag is 900 messages, and the oldest has waited for 12m5s.",
-                        "HELD is yes while a reset waits",
                         "consumer w\\u202e1 at 10.0.0.9:5000",
                         "repeats the 69 messages after it, up to offset 169",
                         "offsets reset --group billing --topic orders --queue 1 --to-offset 101");

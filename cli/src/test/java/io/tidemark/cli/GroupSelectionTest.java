@@ -58,6 +58,7 @@ class GroupSelectionTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -46,6 +46,7 @@ final class OlderLag {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

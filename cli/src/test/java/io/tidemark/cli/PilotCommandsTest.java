@@ -86,7 +86,7 @@ class PilotCommandsTest {
     }
 
     @Test
-    void checkGivesTheMeanAndPeakAndNamesRisks() {
+    void checkNamesRisksAndLeavesTheEstimatesToTheReport() {
         String out = node.run("brokers check").out();
 
         assertThat(out.lines()).allMatch(line -> line.length() <= 100);
@@ -94,10 +94,9 @@ class PilotCommandsTest {
                 .contains(
                         "-b: NOT COVERED",
                         "broker-a: OBSERVING",
-                        "In the last 2h, a restart would have repeated, on average: If all consumers restart: 400 messages without Tidemark (peak 815)",
-                        "also repeat their last pull, and usually the messages of up to 0.3 s before that.",
                         "To fix: Only one node is listed.",
-                        "PLUG-IN ROCKETMQ BEHIND");
+                        "PLUG-IN ROCKETMQ BEHIND")
+                .doesNotContain("400");
     }
 
     @Test
@@ -121,7 +120,9 @@ class PilotCommandsTest {
                         "broker-a: They keep their own offsets. 1 group: caches.");
         assertThat(report.out())
                 .startsWith("Conclusion:")
-                .contains("WITHOUT TIDEMARK", "in messages", "Terms:", "Full mode: ");
+                .contains("WITHOUT TIDEMARK", "in messages")
+                .doesNotContain("Terms:");
+        assertThat(node.run("brokers report --explain").out()).contains("Terms:", "Full mode: ");
         assertThat(report.out().lines()).allMatch(line -> line.length() <= 100);
         assertThat(report.out()).contains("failovers are left out", "Switch to the full mode");
         assertThat(node.run("brokers report -o json").out()).contains("\"periodMillis\":7200000", "\"covered\":false");

@@ -149,7 +149,6 @@ class TypedInputTest {
                 "offsets rest --group g     | 'tidemark offsets reset'",
                 "cluster stauts             | 'tidemark cluster status'",
                 "groups desc billing        | 'tidemark groups describe'",
-                "status                     | 'tidemark cluster status'",
                 "list                       | 'tidemark groups list' or 'tidemark bookmarks list' or 'tidemark brokers list' or 'tidemark member list'",
                 "offsets get --gruop g      | '--group'",
                 "offsets delete --all-broker | '--all-brokers'",
@@ -171,7 +170,9 @@ class TypedInputTest {
 
     @Test
     void wordThatResemblesNothingGetsTheListOfCommands() {
-        assertThat(run("frobnicate").err()).doesNotContain("Did you mean").contains("tidemark has groups, offsets");
+        assertThat(run("frobnicate").err())
+                .doesNotContain("Did you mean")
+                .contains("tidemark has scan, status, groups");
     }
 
     @Test

@@ -8,14 +8,13 @@ import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.ResponseCode;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -45,13 +44,7 @@ public final class BrokerQueues implements AutoCloseable {
 
     private static final Pattern LOG_POSITION = Pattern.compile("\"physicOffset\":(\\d+)");
 
-    // From the layout of a stored message.
-    private static final int SYSTEM_FLAGS_INDEX = 36;
-    private static final int BORN_ON_IPV6 = 1 << 4;
-    private static final int STORE_TIME_INDEX = 56;
-    private static final int STORE_TIME_INDEX_IPV6 = 68;
-
-    private final TidemarkConnection connection;
+    final TidemarkConnection connection;
 
     /** The topics of a RocketMQ 4 broker, which can only send all of them. Null until they are needed. */
     private volatile @Nullable Map<String, TopicConfig> allTopics;
@@ -64,9 +57,37 @@ public final class BrokerQueues implements AutoCloseable {
 
     /** A group's consumers. The kinds are those of the latest heartbeat. */
     record Consumers(
-            @Nullable List<Object> connectionSet,
+            @Nullable List<Consumer> connectionSet,
             @Nullable String consumeType,
-            @Nullable String messageModel) {}
+            @Nullable String messageModel,
+            @Nullable Map<String, Filter> subscriptionTable) {
+
+        record Consumer(String clientId) {}
+
+        record Filter(
+                @Nullable String expressionType, @Nullable Set<String> tagsSet) {
+            Set<String> tags() {
+                return Objects.requireNonNullElse(tagsSet, Set.of());
+            }
+        }
+
+        boolean broadcast() {
+            return "BROADCASTING".equals(messageModel);
+        }
+
+        boolean pull() {
+            return "CONSUME_ACTIVELY".equals(consumeType);
+        }
+
+        String anyClientId() {
+            return Objects.requireNonNull(connectionSet).get(0).clientId();
+        }
+
+        @Nullable
+        Filter filter(String topic) {
+            return subscriptionTable == null ? null : subscriptionTable.get(topic);
+        }
+    }
 
     private BrokerQueues(TidemarkConnection connection) {
         this.connection = connection;
@@ -113,7 +134,7 @@ public final class BrokerQueues implements AutoCloseable {
             topics = connection.ask(
                     Request.read(GET_ALL_TOPIC_CONFIG, ExtFields.EMPTY),
                     response -> Objects.requireNonNullElse(
-                            JsonBody.decode(response.body(), TopicTable.class, "not a table of topics")
+                            JsonBody.decodeRocketMq(response.body(), TopicTable.class, "not a table of topics")
                                     .topicConfigTable(),
                             Map.of()));
             allTopics = topics;
@@ -128,7 +149,7 @@ public final class BrokerQueues implements AutoCloseable {
         } else if (response.hasCode(ResponseCode.TOPIC_NOT_EXIST)) {
             return Optional.of(TopicConfig.NONE);
         }
-        return Optional.of(JsonBody.decode(response.body(), TopicConfig.class, "not a topic's configuration"));
+        return Optional.of(JsonBody.decodeRocketMq(response.body(), TopicConfig.class, "not a topic's configuration"));
     }
 
     /** Returns the offset of the oldest message that the broker keeps; 0 for a compacted topic. */
@@ -169,25 +190,34 @@ public final class BrokerQueues implements AutoCloseable {
         return low;
     }
 
-    /** Uses two requests that, unlike a pull, need no consumer group. Returns false if the queue lacks the offset. */
+    /** Returns false if the queue lacks the offset. */
     private boolean isStoredBefore(String topic, int queueId, long offset, long millis) throws TidemarkException {
-        ExtFields entry =
-                queue(topic, queueId).add("index", offset).add("count", 1).build();
-        Matcher position = connection.ask(
-                Request.read(QUERY_CONSUME_QUEUE, entry),
-                response -> LOG_POSITION.matcher(new String(response.body(), UTF_8)));
-        if (!position.find()) {
-            return false;
-        }
-        ExtFields message = ExtFields.of(FieldName.OFFSET, position.group(1));
-        return connection.ask(
-                Request.read(VIEW_MESSAGE_BY_ID, message), response -> storeMillis(response.body()) < millis);
+        List<Long> position = logPositions(topic, queueId, offset, 1);
+        return !position.isEmpty() && message(position.get(0)).storeMillis() < millis;
     }
 
-    private static long storeMillis(byte[] message) {
-        ByteBuffer bytes = ByteBuffer.wrap(message);
-        boolean bornOnIpv6 = (bytes.getInt(SYSTEM_FLAGS_INDEX) & BORN_ON_IPV6) != 0;
-        return bytes.getLong(bornOnIpv6 ? STORE_TIME_INDEX_IPV6 : STORE_TIME_INDEX);
+    /**
+     * Returns where up to {@code count} consecutive messages of a queue are in the broker's log; none if the queue lacks the first. Unlike a
+     * pull, this needs no consumer group.
+     */
+    public List<Long> logPositions(String topic, int queueId, long offset, int count) throws TidemarkException {
+        ExtFields entries =
+                queue(topic, queueId).add("index", offset).add("count", count).build();
+        return connection.ask(
+                Request.read(QUERY_CONSUME_QUEUE, entries),
+                response -> LOG_POSITION
+                        .matcher(new String(response.body(), UTF_8))
+                        .results()
+                        .map(position -> Long.valueOf(position.group(1)))
+                        .limit(count)
+                        .toList());
+    }
+
+    /** Reads the message at one of the {@link #logPositions}. */
+    public StoredMessage message(long logPosition) throws TidemarkException {
+        ExtFields message = ExtFields.of(FieldName.OFFSET, Long.toString(logPosition));
+        return connection.ask(
+                Request.read(VIEW_MESSAGE_BY_ID, message), response -> StoredMessage.decode(response.body()));
     }
 
     private long search(String topic, int queueId, long millis) throws TidemarkException {
@@ -196,24 +226,21 @@ public final class BrokerQueues implements AutoCloseable {
 
     /** Returns whether a group has broadcasting consumers that are connected to the broker. */
     public boolean isBroadcasting(String group) throws TidemarkException {
-        return consumers(group)
-                .filter(found -> "BROADCASTING".equals(found.messageModel()))
-                .isPresent();
+        return consumers(group).filter(Consumers::broadcast).isPresent();
     }
 
     /** Returns whether a group has lite pull or other pull consumers that are connected to the broker. */
     public boolean hasPullConsumers(String group) throws TidemarkException {
-        return consumers(group)
-                .filter(found -> "CONSUME_ACTIVELY".equals(found.consumeType()))
-                .isPresent();
+        return consumers(group).filter(Consumers::pull).isPresent();
     }
 
-    private Optional<Consumers> consumers(String group) throws TidemarkException {
+    Optional<Consumers> consumers(String group) throws TidemarkException {
         return connection.ask(
                 Request.read(RequestCode.GET_CONSUMER_CONNECTION_LIST, ExtFields.of(FieldName.CONSUMER_GROUP, group)),
                 response -> response.hasCode(ResponseCode.CONSUMER_NOT_ONLINE)
                         ? Optional.empty()
-                        : Optional.of(JsonBody.decode(response.body(), Consumers.class, "not a group's consumers"))
+                        : Optional.of(JsonBody.decodeRocketMq(
+                                        response.body(), Consumers.class, "not a group's consumers"))
                                 .filter(found -> found.connectionSet() != null
                                         && !found.connectionSet().isEmpty()));
     }

@@ -62,4 +62,7 @@ public sealed interface GroupLag permits Results.Group {
 
     /** Returns the time until no message is unread at those rates. Empty if they are unknown, or the group does not catch up. */
     Optional<Duration> catchUpTime();
+
+    /** Returns the share of retries among the messages that the group gets, if it is at least 25 %. */
+    Optional<Integer> retriedPercent();
 }

@@ -21,4 +21,13 @@ public sealed interface HistoryResult<T> permits Results.Found {
 
     /** Returns whether the read stopped at {@link HistoryQuery#limit} before the end of the range. */
     boolean truncated();
+
+    /** Returns a sentence for a result that is not {@link #complete}. The range is a phrase such as "around revision 7". */
+    default String describeGap(String range) {
+        return "the history is incomplete " + range + ": "
+                + knownSince()
+                        .map(since ->
+                                "it starts at " + since + ", and may have gaps from a time when the node was behind.")
+                        .orElse("the node has not recorded any yet.");
+    }
 }

@@ -138,7 +138,8 @@ public final class Lag {
                 Optional.ofNullable(group.uncommitted()),
                 Optional.ofNullable(group.inPerSecond()),
                 Optional.ofNullable(group.outPerSecond()),
-                duration(group.catchUpMillis()));
+                duration(group.catchUpMillis()),
+                Optional.ofNullable(group.retriedPercent()));
     }
 
     private static PositionLag position(String group, GroupLagBody.Position at) {

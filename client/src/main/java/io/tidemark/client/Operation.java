@@ -6,6 +6,9 @@ import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.NoteBrokerRequestHeader;
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.version.BuildVersion;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
@@ -165,6 +168,20 @@ public final class Operation {
     /** Retires a broker's lost members as {@link TidemarkClient#retireBrokerMembers} does. */
     public void retireBrokerMembers(String name) throws TidemarkException {
         Long unused = admission.await(calls.retireBrokerMembers(name, author));
+    }
+
+    /**
+     * Records an event of a broker in the history, as docs/internals/verdict-protocol.md describes.
+     *
+     * @return its revision
+     */
+    public long note(String broker, String kind, String text) throws TidemarkException {
+        Request note = Request.change(
+                RequestCode.NOTE_BROKER,
+                new NoteBrokerRequestHeader(broker, kind, text, true)
+                        .toFields()
+                        .with(FieldName.VERSION, BuildVersion.CURRENT));
+        return admission.await(calls.single(1, note.by(author), NodeResponse::revision));
     }
 
     private AuthorHeader importing() {

@@ -85,7 +85,8 @@ final class Results {
             Optional<Long> uncommitted,
             Optional<Double> inPerSecond,
             Optional<Double> outPerSecond,
-            Optional<Duration> catchUpTime)
+            Optional<Duration> catchUpTime,
+            Optional<Integer> retriedPercent)
             implements GroupLag {}
 
     record QueueLag(

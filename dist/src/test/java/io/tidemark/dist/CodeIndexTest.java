@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.advice.BrokerState;
 import io.tidemark.advice.Skip;
+import io.tidemark.advice.SkipNote;
 import io.tidemark.broker.replica.Gap;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.report.Notice;
@@ -151,13 +152,16 @@ class CodeIndexTest {
     private static Set<String> events(String plugin) throws IOException {
         Set<String> events = new TreeSet<>(matches("\\b(?:record|history\\.accept)\\(\\s*\"([a-z-]+)\",", plugin));
         events.addAll(matches("String KIND = \"([a-z-]+)\"", plugin));
+        events.addAll(codes(SkipNote.Kind.values(), SkipNote.Kind::token));
+        events.add(SkipNote.FILTERS_KIND);
+        events.addAll(matches("\\.broker\\(\\), \"([a-z-]+)\",", source("cli", "skip/RedeliverCommand")));
         events.addAll(matches("kind\\.equals\\(\"([a-z-]+)\"\\)", source("advice", "BrokerEvent")));
         return events;
     }
 
     private static Set<String> roles() throws IOException {
         Set<String> roles = codes(StoreStatus.Role.values(), Enum::name);
-        roles.addAll(matches("\"([A-Z][A-Z ]+)\"", source("cli", "cluster/ClusterStatusCommand")));
+        roles.addAll(matches("\"([A-Z][A-Z ]+)\"", source("cli", "cluster/ClusterView")));
         return roles;
     }
 

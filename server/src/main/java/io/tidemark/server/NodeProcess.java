@@ -23,6 +23,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.settings.ServerSettings;
 import io.tidemark.server.settings.SettingsException;
 import io.tidemark.server.verdict.GainFile;
+import io.tidemark.server.verdict.SkipReader;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
@@ -172,6 +173,10 @@ final class NodeProcess {
             metrics.watchCertificates(troubles::certificatesEndMillis);
             metrics.watchGroups(lag);
             metrics.watchVerdicts(listener.brokerMembers());
+            metrics.watchSkips(
+                    () -> new SkipReader(store.history(), new BrokerNames(settings.brokerName())),
+                    listener.brokerMembers(),
+                    store::nowMillis);
             health.start(timer);
             StoreHost host = new StoreHost(
                     troubles,

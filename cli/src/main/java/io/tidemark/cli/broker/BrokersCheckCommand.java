@@ -8,6 +8,7 @@ import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.connect.WatchOption;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.ExplainOption;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.Terminal;
@@ -64,7 +65,7 @@ final class BrokersCheckCommand implements Callable<Integer> {
     @Option(
             names = "--allow-observing",
             description =
-                    "Also accept a broker that observes correctly, and would be protected in full mode, or whose observing slaves await their master. This gates a pilot's rollout.")
+                    "Also accept a broker that observes correctly, and would be protected in full mode, or whose slaves await their master. This gates a first installation.")
     private boolean allowObserving;
 
     @Mixin
@@ -72,6 +73,9 @@ final class BrokersCheckCommand implements Callable<Integer> {
 
     @Mixin
     private final OutputOption output = new OutputOption();
+
+    @Mixin
+    private final ExplainOption explain = new ExplainOption();
 
     BrokersCheckCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -90,7 +94,7 @@ final class BrokersCheckCommand implements Callable<Integer> {
     private int print(SiteReading site) throws IOException, CommandFailedException {
         List<BrokerCheck> brokers = site.checksOf(name);
         if (output.forPeople()) {
-            new CheckText(terminal, output, site).print(name);
+            new CheckText(terminal, output, site, explain.isGiven()).print(name);
         } else {
             VerdictRows.print(terminal, output, brokers);
         }
@@ -121,8 +125,7 @@ final class BrokersCheckCommand implements Callable<Integer> {
                                         .map(BrokerSummary::broker)
                                         .toList())
                         .map(meant -> "Did you mean " + meant + "?"))
-                .orElse(
-                        "'tidemark brokers check' shows the brokers. If 'mqadmin updateBrokerConfig' came between the installation and the restart, it has erased the settings; install again.");
+                .orElse("'tidemark brokers check' shows the brokers. A broker appears after its restart.");
         return new CommandFailedException(ExitCode.NOT_FOUND, "there is no broker " + name + ". " + hint);
     }
 

@@ -4,7 +4,6 @@ import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.history.EventText;
-import io.tidemark.cli.history.RecordedPeriod;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
@@ -88,7 +87,7 @@ final class BrokersHistoryCommand implements Callable<Integer> {
             terminal.say("No claim or notice of " + name + " is recorded.");
         }
         if (!result.complete()) {
-            terminal.say(RecordedPeriod.incomplete(result, "for this broker"));
+            terminal.say(result.describeGap("for this broker"));
         }
         return ExitCode.DONE;
     }

@@ -4,6 +4,7 @@ import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.ExplainOption;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.ServerAddress;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Mixin;
         name = "report",
         description = {
             "Shows what Tidemark gains, or would gain in full mode.",
-            "The report begins with the messages that consumers have skipped, and the commands that deliver them. It then has a conclusion,"
+            "The report begins with the messages that consumers have skipped, which 'redeliver' delivers. It then has a conclusion,"
                     + " the ways to lose messages with RocketMQ's own remedies, the messages that a failover would repeat if consumers keep running and if they restart, the top groups,"
                     + " the things to fix, and the failovers so far. CSV has only the brokers."
         },
@@ -36,6 +37,9 @@ final class BrokersReportCommand implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
+    @Mixin
+    private final ExplainOption explain = new ExplainOption();
+
     BrokersReportCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -46,7 +50,8 @@ final class BrokersReportCommand implements Callable<Integer> {
         if (site.checks().isEmpty()) {
             throw new CommandFailedException(ExitCode.NOT_FOUND, site.report().conclusion());
         } else if (output.forPeople()) {
-            new ReportText(terminal, output, site.report()).printGain(new SkipText(terminal, servers, site.report()));
+            new ReportText(terminal, output, site.report())
+                    .printGain(new SkipText(terminal, servers, site.report()), explain.isGiven());
         } else {
             ReportRows.print(terminal, output, site);
         }

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Prints {@code brokers check} for people: what a state means for consumers, what to fix, the figures, and the replicas. */
-record CheckText(Terminal terminal, OutputOption output, SiteReading site) {
+record CheckText(Terminal terminal, OutputOption output, SiteReading site, boolean explains) {
     private static final List<String> LEGEND = List.of(
             "STATE   whether consumers would keep their progress if this replica took over or restarted",
             "MODE    full or strict: the plug-in protects consumers; observe: it only measures",
@@ -29,7 +29,7 @@ record CheckText(Terminal terminal, OutputOption output, SiteReading site) {
             }
             print(brokers.get(i));
         }
-        if (brokers.stream().anyMatch(broker -> !broker.members().isEmpty())) {
+        if (explains && brokers.stream().anyMatch(broker -> !broker.members().isEmpty())) {
             terminal.out().println();
             LEGEND.forEach(terminal.out()::println);
         }
@@ -51,11 +51,6 @@ record CheckText(Terminal terminal, OutputOption output, SiteReading site) {
                     terminal.out().println();
                     fixes.print("To fix", fix);
                 });
-        List<String> figures = sentences.subList(isExplained ? 1 : 0, sentences.size());
-        if (!figures.isEmpty()) {
-            terminal.out().println();
-            figures.forEach(sentence -> terminal.paragraph(2, sentence));
-        }
         printReplicas(broker);
     }
 

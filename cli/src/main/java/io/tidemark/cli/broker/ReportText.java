@@ -2,7 +2,6 @@ package io.tidemark.cli.broker;
 
 import io.tidemark.advice.BrokerSummary;
 import io.tidemark.advice.Fix;
-import io.tidemark.advice.Loss;
 import io.tidemark.advice.Repeats;
 import io.tidemark.advice.SiteReport;
 import io.tidemark.cli.output.OutputOption;
@@ -14,7 +13,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Prints the parts of a node's report for people. */
 record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
@@ -37,13 +35,11 @@ record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
         printFixes();
     }
 
-    void printGain(SkipText skips) throws IOException {
+    void printGain(SkipText skips, boolean explains) throws IOException {
         skips.printOpen();
-        terminal.paragraph(0, "Conclusion:");
-        // One sentence to a line.
-        Stream.of(report.conclusion().split("(?<=\\.) (?=[A-Z])")).forEach(sentence -> terminal.paragraph(2, sentence));
-        printLosses();
-        heading("What consumers would receive twice after one failover, in messages, on average");
+        LossText.printConclusion(terminal, report.conclusion());
+        LossText.print(terminal, report.losses());
+        terminal.heading("What consumers would receive twice after one failover, in messages, on average");
         try (RowPrinter rows = output.rows(
                 terminal,
                 List.of(
@@ -67,7 +63,7 @@ record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
             }
         }
         if (!report.topGroups().isEmpty()) {
-            heading("Groups that repeat most without Tidemark if their consumers restart, in messages");
+            terminal.heading("Groups that repeat most without Tidemark if their consumers restart, in messages");
             try (RowPrinter rows = output.rows(terminal, List.of("group", "broker", "mean", "peak"))) {
                 for (SiteReport.Group group : report.topGroups()) {
                     rows.row(group.group(), group.broker(), group.mean(), group.peak());
@@ -75,37 +71,15 @@ record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
             }
         }
         printFixes();
-        heading("Failovers and restarts");
+        terminal.heading("Failovers and restarts");
         report.failovers().rows().stream()
                 .limit(FAILOVERS_SHOWN)
                 .forEach(row -> terminal.paragraph(2, Words.time(row.timeMillis()) + " " + row.inWords()));
         report.failovers().note().lines().forEach(note -> terminal.paragraph(2, note));
         skips.printPast();
-        heading("Terms");
-        report.legend().forEach(term -> terminal.paragraph(2, term.term() + ": " + term.meaning()));
-    }
-
-    private void printLosses() {
-        List<Loss> losses = report.losses();
-        if (!losses.isEmpty()) {
-            heading("How messages can be lost when one replica fails");
-        }
-        for (int i = 0; i < losses.size(); i++) {
-            Loss loss = losses.get(i);
-            terminal.paragraph(2, Words.some(loss.brokers()) + ": " + loss.problem());
-            if (loss.remedy().isEmpty()) {
-                continue;
-            }
-            terminal.paragraph(4, "Cause: " + loss.cause() + ". " + loss.outlook());
-            Loss above = i == 0 ? null : losses.get(i - 1);
-            if (above != null
-                    && above.remedy().equals(loss.remedy())
-                    && above.cost().startsWith(loss.cost())) {
-                terminal.paragraph(4, "Without Tidemark: as above.");
-            } else {
-                terminal.paragraph(4, "Without Tidemark: " + loss.remedy());
-                terminal.paragraph(4, "Its cost: " + loss.cost());
-            }
+        if (explains) {
+            terminal.heading("Terms");
+            report.legend().forEach(term -> terminal.paragraph(2, term.term() + ": " + term.meaning()));
         }
     }
 
@@ -131,13 +105,8 @@ record ReportText(Terminal terminal, OutputOption output, SiteReport report) {
 
     private void printFixes() {
         if (!report.fixes().isEmpty()) {
-            heading("To fix, worst first");
+            terminal.heading("To fix, worst first");
             report.fixes().forEach(fix -> print(fix.broker(), fix));
         }
-    }
-
-    private void heading(String text) {
-        terminal.out().println();
-        terminal.paragraph(0, text + ":");
     }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.cli.group;
 
-import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.client.GroupPosition;
+import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;

@@ -21,22 +21,28 @@ import java.util.stream.Collectors;
 record GroupNotes(Terminal terminal, Servers servers) {
     private static final int QUEUES_SHOWN = 8;
 
-    void total(GroupLag total) {
+    /** Prints the group's status, lag and consumers in one message, and on request its other figures. */
+    void total(GroupLag total, boolean explains) {
         ShownStatus status = ShownStatus.of(total);
         terminal.say(total.summary().group() + " is " + status
-                + status.meaning().map(meaning -> ": " + meaning).orElse("") + ".");
-        total.lag()
-                .ifPresent(messages -> terminal.say("Its lag is " + ChangePlan.count(messages, "message")
-                        + total.lagTime()
-                                .filter(time -> !time.isZero())
-                                .map(time -> ", and the oldest has waited for " + Words.duration(time))
-                                .orElse("")
-                        + "."));
+                + status.meaning().map(meaning -> ": " + meaning).orElse("") + "."
+                + total.lag()
+                        .map(messages -> " Its lag is " + ChangePlan.count(messages, "message")
+                                + total.lagTime()
+                                        .filter(time -> !time.isZero())
+                                        .map(time -> ", and the oldest has waited for " + Words.duration(time))
+                                        .orElse("")
+                                + ".")
+                        .orElse("")
+                + total.consumers()
+                        .map(online -> " It has " + ChangePlan.count(online, "consumer") + " online.")
+                        .orElse(""));
+        if (!explains) {
+            return;
+        }
         total.uncommitted()
                 .ifPresent(read -> terminal.say("Of that lag, " + ChangePlan.count(read, "message")
                         + (read == 1 ? " is" : " are") + " read but not committed."));
-        total.consumers()
-                .ifPresent(online -> terminal.say("It has " + ChangePlan.count(online, "consumer") + " online."));
         total.inPerSecond().ifPresent(in -> rates(total, in));
         total.deadLetters()
                 .filter(all -> all > 0)

@@ -5,6 +5,7 @@ import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.history.DeletedGroups;
+import io.tidemark.cli.output.ExplainOption;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.PositionRows;
 import io.tidemark.cli.output.Terminal;
@@ -61,6 +62,9 @@ final class GroupsDescribeCommand implements Callable<Integer> {
 
     @Mixin
     private final OutputOption output = new OutputOption();
+
+    @Mixin
+    private final ExplainOption explain = new ExplainOption();
 
     @Parameters(paramLabel = "GROUP", description = "The consumer group.")
     private String name = "";
@@ -121,13 +125,13 @@ final class GroupsDescribeCommand implements Callable<Integer> {
         }
         GroupNotes notes = new GroupNotes(terminal, servers);
         if (output.forPeople()) {
-            notes.total(lag.group());
+            notes.total(lag.group(), explain.isGiven());
             notes.followedReset(lag.positions());
             lag.nextSteps().forEach(notes::nextStep);
             notes.unknownLag(selected, lag.positions());
         }
         notes.queuesWithoutOffset(withoutOffset);
-        if (output.forPeople() && !selected.isEmpty()) {
+        if (output.forPeople() && explain.isGiven() && !selected.isEmpty()) {
             notes.legend();
         }
     }

@@ -35,7 +35,8 @@ final class LagCells {
                         "uncommitted",
                         "inPerSecond",
                         "outPerSecond",
-                        "catchUpMillis"));
+                        "catchUpMillis",
+                        "retriedPercent"));
     }
 
     /** Returns the names of a position's columns. */
@@ -87,6 +88,7 @@ final class LagCells {
             cells.add(group.inPerSecond().orElse(null));
             cells.add(group.outPerSecond().orElse(null));
             cells.add(group.catchUpTime().map(Duration::toMillis).orElse(null));
+            cells.add(group.retriedPercent().orElse(null));
         }
         return cells;
     }

@@ -24,6 +24,7 @@ final class LagOptions {
     enum Status {
         OK,
         LAGGING,
+        FAILING,
         STALLED,
         STOPPED,
         REWOUND,

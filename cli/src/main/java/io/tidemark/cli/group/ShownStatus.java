@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The status of a group or position as people read it, which is never a plain OK if there is reason for doubt. */
-record ShownStatus(
+public record ShownStatus(
         GroupStatus status,
         boolean unknown,
         boolean hasLast,
         boolean deadLetters,
         boolean expired,
         Map<String, List<String>> causes) {
-    static ShownStatus of(GroupLag group) {
+    public static ShownStatus of(GroupLag group) {
         return new ShownStatus(
                 group.status(),
                 group.unknownFor().isPresent(),
@@ -59,7 +59,7 @@ record ShownStatus(
     }
 
     /** Returns the rank in the nodes' order {@code worst}. */
-    int severity() {
+    public int severity() {
         boolean abandoned = Arrays.stream(LagCause.values()).anyMatch(cause -> cause.isAbandoned() && has(cause));
         return Math.max(
                 status.severity(),
@@ -74,6 +74,7 @@ record ShownStatus(
         return switch (status) {
             case STALLED -> Optional.of("messages wait in a queue that its consumers do not move");
             case STOPPED -> Optional.of("messages wait, and no consumer works on them");
+            case FAILING -> Optional.of("its consumers fail many of their messages");
             case LAGGING -> Optional.of("its consumers work, but fall behind");
             case REWOUND -> Optional.of("an offset has moved back, so its consumers get messages again");
             case IDLE -> Optional.of("its offsets have not moved for a minute or more");

@@ -46,7 +46,7 @@ public record PastOffsets(PastPoint point, List<OffsetSample> samples, String sh
                 .filter(sample -> sample.offset().isPresent() && choice.matches(sample.key()))
                 .sorted(Comparator.comparing(OffsetSample::key))
                 .toList();
-        String shortfall = result.complete() ? "" : RecordedPeriod.incomplete(result, "as of " + point);
+        String shortfall = result.complete() ? "" : result.describeGap("as of " + point);
         if (samples.isEmpty()) {
             throw result.complete()
                     ? new CommandFailedException(

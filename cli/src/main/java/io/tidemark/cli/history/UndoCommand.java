@@ -8,26 +8,26 @@ import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.BatchedCommits;
-import io.tidemark.cli.plan.Batches;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.ConsumerWarnings;
 import io.tidemark.cli.plan.OperationOptions;
-import io.tidemark.cli.plan.PlanCheck;
 import io.tidemark.cli.plan.PlanOptions;
-import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.cli.plan.QueueBounds;
 import io.tidemark.cli.plan.ResetPickup;
 import io.tidemark.cli.plan.UndoAdvice;
 import io.tidemark.client.HistoryEvent;
-import io.tidemark.client.HistoryResult;
 import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.client.reset.PlannedMove;
+import io.tidemark.client.reset.UndoPlan;
 import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -84,17 +84,14 @@ public final class UndoCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "REVISION " + revision + ", expected 1 or more");
         }
         try (TidemarkClient client = servers.client()) {
-            HistoryResult<HistoryEvent> operation = client.history().operation(revision);
-            requireUndoable(operation);
-            describe(operation.items());
-            UndoPlan undo = new UndoPlan(operation.items().stream()
-                    .flatMap(event -> event.changes().stream())
-                    .map(change -> new PlannedMove(
-                            change.key(),
-                            change.before().orElse(null),
-                            change.after().orElse(null)))
-                    .toList());
-            HistoryEvent first = operation.items().get(0);
+            UndoPlan undo = new UndoPlan(revision, client.history().operation(revision));
+            if (undo.obstacle().isPresent()) {
+                throw new CommandFailedException(
+                        undo.entries().isEmpty() ? ExitCode.NOT_FOUND : ExitCode.FAILED,
+                        undo.obstacle().get());
+            }
+            describe(undo.entries());
+            HistoryEvent first = undo.entries().get(0);
             List<PlannedMove> inverse = TopicDeletions.since(client.history(), terminal, first.time(), first.revision())
                     .leaveOut(undo.inverse(), PlannedMove::key);
             List<PlannedMove> moves = new PresentOffsets(client, terminal).fromPresent(inverse);
@@ -125,38 +122,16 @@ public final class UndoCommand implements Callable<Integer> {
             bounds.warn();
             new ConsumerWarnings(client, terminal, ConsumerWarnings.Connector.PLAIN).print(brokers, plan, false);
             if (plans.admits(terminal, brokers.objection(), "Nothing")
-                    && plans.admits(terminal, incomplete.objection(terminal, shortfall(operation)), "Nothing")
+                    && plans.admits(
+                            terminal,
+                            incomplete.objection(terminal, undo.shortfall().orElse("")),
+                            "Nothing")
                     && !plan.isEmpty()
                     && plans.approves(terminal)) {
-                restore(client, undoing, plan, brokers);
+                restore(client, undoing, undo, plan, brokers);
             }
         }
         return ExitCode.DONE;
-    }
-
-    private void requireUndoable(HistoryResult<HistoryEvent> operation) throws CommandFailedException {
-        if (operation.items().isEmpty()) {
-            throw new CommandFailedException(
-                    ExitCode.NOT_FOUND,
-                    "the history has no change at revision " + revision
-                            + (operation.complete()
-                                    ? ". That revision is an ordinary commit, or is yet to come."
-                                    : ", where the history has a gap or has not begun. Try another node with --server, or restore the offsets from a backup.")
-                            + " 'tidemark offsets history --group GROUP' lists the changes.");
-        }
-        String obstacle = switch (operation.items().get(0).kind()) {
-            case SET, RESET, IMPORT, DELETE, CLONE, UNDO -> "";
-            case BOOKMARK -> "changed a bookmark, not offsets. See 'tidemark bookmarks --help'.";
-            case CLAIM -> "changed a claim, not offsets.";
-            case OTHER -> "is a kind of change that this release does not know. Use a newer tidemark command.";
-            case REWIND ->
-                "is a backward move by a consumer or broker, or a topic's deletion, and undoing it could skip messages."
-                        + " 'tidemark offsets history' shows the old offsets, for 'offsets reset --to-offset'.";
-        };
-        if (!obstacle.isEmpty()) {
-            throw new CommandFailedException(
-                    ExitCode.FAILED, "revision " + revision + " " + obstacle + " Nothing was changed.");
-        }
     }
 
     private void describe(List<HistoryEvent> entries) {
@@ -184,47 +159,29 @@ public final class UndoCommand implements Callable<Integer> {
         }
     }
 
-    private String shortfall(HistoryResult<HistoryEvent> operation) {
-        long listed = operation.items().stream()
-                .mapToLong(event -> event.changes().size())
-                .sum();
-        long total =
-                operation.items().stream().mapToLong(HistoryEvent::positions).sum();
-        if (listed < total) {
-            return "the change has " + ChangePlan.count(total, "position") + ", but the history has only " + listed
-                    + " of them. A backup can restore the others.";
-        }
-        return operation.complete()
-                ? ""
-                : RecordedPeriod.incomplete(operation, "around revision " + revision)
-                        + " Parts of the change may be missing.";
-    }
-
-    private void restore(TidemarkClient client, Operation operation, ChangePlan plan, AffectedBrokers brokers)
+    private void restore(
+            TidemarkClient client, Operation operation, UndoPlan undo, ChangePlan plan, AffectedBrokers brokers)
             throws TidemarkException, CommandFailedException {
         UndoAdvice advice = UndoAdvice.read(client, terminal, servers, plan);
         List<PlannedMove> moves = plan.moves();
-        long last = 0;
-        int done = 0;
+        List<PlannedMove> done = new ArrayList<>();
+        AtomicLong revisions = new AtomicLong();
         try (Progress progress = new Progress(terminal, "restoring", moves.size())) {
-            while (done < moves.size()) {
-                // As many as fit one log entry, so that an undo is atomic if it can be.
-                List<PlannedMove> batch = Batches.next(moves, done, moves.size());
-                last = operation
-                        .restore(revision, PlanCheck.written(batch), PlanCheck.removed(batch))
-                        .revision();
-                plans.result().applied(batch.stream().map(PlannedMove::key), last);
-                done += batch.size();
+            undo.restore(operation, moves, (batch, at) -> {
+                plans.result().applied(batch.stream().map(PlannedMove::key), at);
+                done.addAll(batch);
+                revisions.set(at);
                 progress.advance(batch.size());
-            }
+            });
         } catch (TidemarkException e) {
-            if (done == 0) {
+            if (done.isEmpty()) {
                 throw e;
             }
-            advice.print(last);
-            throw BatchedCommits.partialFailure(done, moves.size(), e);
+            advice.print(revisions.get());
+            throw BatchedCommits.partialFailure(done.size(), moves.size(), e);
         }
-        terminal.say("Restored " + ChangePlan.count(done, "position") + " at revision " + last + ".");
+        long last = revisions.get();
+        terminal.say("Restored " + ChangePlan.count(done.size(), "position") + " at revision " + last + ".");
         if (moves.stream().anyMatch(move -> move.to() != null)) {
             brokers.reportHold(terminal);
         }

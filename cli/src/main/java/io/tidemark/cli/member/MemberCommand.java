@@ -13,6 +13,7 @@ public final class MemberCommand implements CommandGroup {
     public List<Object> subcommands(Terminal terminal) {
         return List.of(
                 new MemberListCommand(terminal),
+                new MemberJoinCommand(terminal),
                 new MemberAddCommand(terminal),
                 new MemberPromoteCommand(terminal),
                 new MemberUpdateCommand(terminal),

@@ -16,6 +16,7 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.client.UnavailableException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
@@ -59,9 +60,24 @@ final class MemberSteps {
     /** Prints the plan, executes it if requested, and returns the exit code. */
     int take(Terminal terminal, Consumer<MemberPlan> change, Servers.Question<StepAnswer> step)
             throws TidemarkException, CommandFailedException, IOException, InterruptedException {
+        return takeInTurn(terminal, change, List.of(step));
+    }
+
+    /** As {@link #take}, for several changes. The timeout applies to each. */
+    int takeInTurn(Terminal terminal, Consumer<MemberPlan> change, List<Servers.Question<StepAnswer>> steps)
+            throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         if (!MemberPlan.approves(terminal, servers, plans, change)) {
             return ExitCode.DONE;
         }
+        for (Servers.Question<StepAnswer> step : steps) {
+            finish(terminal, step);
+        }
+        plans.result().applied();
+        return ExitCode.DONE;
+    }
+
+    private void finish(Terminal terminal, Servers.Question<StepAnswer> step)
+            throws TidemarkException, CommandFailedException, InterruptedException {
         long start = System.nanoTime();
         while (!isDone(terminal, step)) {
             if (System.nanoTime() - start > timeout.toNanos()) {
@@ -71,8 +87,6 @@ final class MemberSteps {
             }
             Thread.sleep(PAUSE.toMillis());
         }
-        plans.result().applied();
-        return ExitCode.DONE;
     }
 
     private boolean isDone(Terminal terminal, Servers.Question<StepAnswer> step)

@@ -5,7 +5,6 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.history.EventRows;
 import io.tidemark.cli.history.EventText;
-import io.tidemark.cli.history.RecordedPeriod;
 import io.tidemark.cli.history.SampleRows;
 import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
@@ -143,7 +142,7 @@ final class OffsetsHistoryCommand implements Callable<Integer> {
             terminal.say("Stopped after " + ChangePlan.count(limit, item) + ". Raise --limit, or narrow the range.");
         }
         if (!result.complete()) {
-            terminal.say(RecordedPeriod.incomplete(result, "for this range"));
+            terminal.say(result.describeGap("for this range"));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.cli.offset;
 
 import io.tidemark.advice.SiteReport;
+import io.tidemark.cli.connect.BrokerAccess;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -8,7 +9,6 @@ import io.tidemark.cli.exit.FailureReport;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.client.BrokerList;
@@ -225,7 +225,7 @@ final class QueueLookup {
 
     private static ServerAddress address(BrokerStatus broker) throws CommandFailedException {
         try {
-            return AffectedBrokers.address(broker);
+            return ServerAddress.parseRocketMq(broker.owner());
         } catch (IllegalArgumentException e) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
@@ -238,9 +238,8 @@ final class QueueLookup {
     private static CommandFailedException lookupFailed(BrokerStatus broker, TidemarkException cause) {
         return new CommandFailedException(
                 FailureReport.exitCode(cause),
-                "cannot look up offsets on " + broker.name() + ": " + new FreeText(AffectedBrokers.failure(cause))
-                        + ". Nothing was changed. This host must be able to reach " + new FreeText(broker.owner())
-                        + ". A broker with ACL needs --broker-access-key. One that enforces TLS needs --broker-tls-ca, and may need --broker-tls-cert and --broker-tls-key.",
+                "cannot look up offsets on " + broker.name() + ": " + new FreeText(BrokerAccess.describe(cause))
+                        + ". Nothing was changed. " + BrokerAccess.REMEDY,
                 cause);
     }
 }

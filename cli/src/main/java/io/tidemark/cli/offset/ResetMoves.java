@@ -1,6 +1,7 @@
 package io.tidemark.cli.offset;
 
 import io.tidemark.cli.bookmark.SavedPositions;
+import io.tidemark.cli.connect.BrokerAccess;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -11,7 +12,6 @@ import io.tidemark.cli.history.TopicDeletions;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.GroupSuggestion;
-import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.client.Bookmark;
@@ -19,6 +19,7 @@ import io.tidemark.client.GroupPosition;
 import io.tidemark.client.PositionLag;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;

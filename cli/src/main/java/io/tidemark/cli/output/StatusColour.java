@@ -4,7 +4,8 @@ import java.util.regex.Pattern;
 
 /** The colours of statuses, verdicts and roles. The word always carries the meaning too. */
 final class StatusColour {
-    private static final Pattern RED = Pattern.compile("(STALLED|STOPPED|UNPROTECTED|NOT COVERED|DOWN|vanished).*");
+    private static final Pattern RED =
+            Pattern.compile("(STALLED|FAILING|STOPPED|UNPROTECTED|NOT COVERED|DOWN|vanished).*");
     private static final Pattern YELLOW = Pattern.compile(
             "(LAGGING|REWOUND|UNKNOWN|UNHEARD|NO RESPONSE|unknown|detached|silent|stopped).*|.*(, but | \\().*");
     private static final Pattern GREEN = Pattern.compile("OK|PROTECTED|OBSERVING|LEADER|attached|reporting");

@@ -1,6 +1,8 @@
 package io.tidemark.cli.output;
 
+import io.tidemark.core.protocol.JsonBody;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -57,6 +59,17 @@ public record Terminal(
                 && environment.getOrDefault("NO_COLOR", "").isEmpty()
                 && !"dumb".equals(environment.get("TERM"));
         return hasColour ? StatusColour.apply(status) : status;
+    }
+
+    /** Prints the heading of a report's next part to standard output. */
+    public void heading(String text) {
+        out.println();
+        paragraph(0, text + ":");
+    }
+
+    /** Prints one JSON object on a line of standard output. */
+    public void json(Object document) {
+        out.println(new FreeText(new String(JsonBody.encode(document), StandardCharsets.UTF_8)));
     }
 
     /** Prints indented sentences to standard output, in lines no wider than a table. Escapes what {@link #say} does. */

@@ -7,9 +7,9 @@ import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.HistoryEvent.Kind;
 import io.tidemark.client.Objection;
 import io.tidemark.client.Operation;
-import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.text.Words;
@@ -141,23 +141,6 @@ public final class AffectedBrokers {
             }
         }
         return byGroup;
-    }
-
-    /**
-     * Returns the address of a broker's master.
-     *
-     * @throws IllegalArgumentException if the broker reports an invalid one
-     */
-    public static ServerAddress address(BrokerStatus broker) {
-        // RocketMQ joins brokerIP1 and the port without brackets, also for an IPv6 address.
-        return ServerAddress.parse(broker.owner().replaceFirst("^([^\\[]*:.*):([0-9]+)$", "[$1]:$2"));
-    }
-
-    /** Returns why a request to a broker has failed. */
-    public static String failure(Exception cause) {
-        // A connection's failure has its cause in parentheses. The remedy after them is meant for Tidemark's nodes.
-        String message = String.valueOf(cause.getMessage());
-        return cause.getCause() == null ? message : message.replaceFirst("\\): .*", ")");
     }
 
     /** Prints when and how the change reaches the brokers that use the plug-in, unless the plan has an objection. */

@@ -10,6 +10,9 @@ import io.tidemark.client.Operation;
 import io.tidemark.client.OutcomeUnknownException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.client.reset.Batches;
+import io.tidemark.client.reset.PlannedMove;
+import io.tidemark.client.reset.Resets;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.time.Duration;
@@ -185,7 +188,7 @@ public final class BatchedCommits {
     }
 
     private List<Position> asPlanned(List<PlannedMove> batch) throws TidemarkException {
-        List<PlannedMove> present = new PresentOffsets(client, terminal).movesOfPart(batch);
+        List<PlannedMove> present = new Resets(client).fromPresent(batch, any -> {});
         List<Position> wanted = new ArrayList<>(batch.size());
         for (int i = 0; i < batch.size(); i++) {
             if (batch.get(i).isBackwards() || !present.get(i).isBackwards()) {

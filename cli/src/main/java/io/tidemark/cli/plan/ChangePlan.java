@@ -1,5 +1,6 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.cli.connect.BrokerAccess;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerQueues;
@@ -109,7 +110,7 @@ public final class ConsumerWarnings {
     }
 
     private void ask(BrokerStatus broker, List<String> groups) {
-        try (BrokerQueues connection = connector.open(AffectedBrokers.address(broker), TIMEOUT)) {
+        try (BrokerQueues connection = connector.open(ServerAddress.parseRocketMq(broker.owner()), TIMEOUT)) {
             for (String group : groups) {
                 if (connection.isBroadcasting(group)) {
                     broadcasting.add(group);
@@ -120,7 +121,7 @@ public final class ConsumerWarnings {
         } catch (TidemarkException | IOException | IllegalArgumentException e) {
             terminal.say("Could not ask " + broker.name() + " whether " + Words.some(groups)
                     + " has broadcasting or lite pull consumers, which may not follow a reset: "
-                    + new FreeText(AffectedBrokers.failure(e)));
+                    + new FreeText(BrokerAccess.describe(e)));
         }
     }
 }

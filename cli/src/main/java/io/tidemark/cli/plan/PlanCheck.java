@@ -4,7 +4,8 @@ import io.tidemark.client.HistoryEvent.Kind;
 import io.tidemark.client.Objection;
 import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.core.offset.Position;
+import io.tidemark.client.reset.Batches;
+import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.PositionKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ public final class PlanCheck {
         List<Objection> objections = new ArrayList<>();
         for (int done = 0; done < moves.size(); ) {
             List<PlannedMove> batch = Batches.next(moves, done, moves.size());
-            Optional<Objection> found = operation.check(kind, written(batch), removed(batch));
+            Optional<Objection> found = operation.check(kind, PlannedMove.written(batch), PlannedMove.removed(batch));
 
             if (found.filter(objection -> objection.lacking().isEmpty()).isPresent()) {
                 return found;
@@ -33,19 +34,5 @@ public final class PlanCheck {
         List<PositionKey> lacking =
                 objections.stream().flatMap(each -> each.lacking().stream()).toList();
         return objections.stream().findFirst().map(first -> new Objection(first.reason(), lacking));
-    }
-
-    public static List<Position> written(List<PlannedMove> moves) {
-        return moves.stream()
-                .filter(move -> move.to() != null)
-                .map(PlannedMove::wanted)
-                .toList();
-    }
-
-    public static List<PositionKey> removed(List<PlannedMove> moves) {
-        return moves.stream()
-                .filter(move -> move.to() == null)
-                .map(PlannedMove::key)
-                .toList();
     }
 }

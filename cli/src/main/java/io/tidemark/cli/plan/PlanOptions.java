@@ -6,6 +6,7 @@ import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.RowKey;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -6,6 +6,8 @@ import io.tidemark.client.GroupDescription;
 import io.tidemark.client.GroupPosition;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.client.reset.PlannedMove;
+import io.tidemark.client.reset.Resets;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
@@ -14,12 +16,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Reads the cluster's current offsets for a plan. Large reads are split into parts and show progress. */
 public final class PresentOffsets {
@@ -47,25 +47,9 @@ public final class PresentOffsets {
 
     /** Returns the same moves, starting from the current offsets. */
     public List<PlannedMove> fromPresent(List<PlannedMove> wanted) throws TidemarkException {
-        List<PlannedMove> moves = new ArrayList<>(wanted.size());
         try (Progress progress = new Progress(terminal, "reading", wanted.size())) {
-            while (moves.size() < wanted.size()) {
-                List<PlannedMove> part = Batches.next(wanted, moves.size(), Batches.POSITIONS_MAX);
-                moves.addAll(movesOfPart(part));
-                progress.advance(part.size());
-            }
+            return new Resets(client).fromPresent(wanted, progress::advance);
         }
-        return moves;
-    }
-
-    /** Works like {@link #fromPresent} for as many positions as fit one read. */
-    List<PlannedMove> movesOfPart(List<PlannedMove> wanted) throws TidemarkException {
-        List<PositionKey> keys = wanted.stream().map(PlannedMove::key).toList();
-        List<Optional<Long>> offsets = client.fetchAll(keys).offsets();
-        return IntStream.range(0, wanted.size())
-                .mapToObj(i -> new PlannedMove(
-                        keys.get(i), offsets.get(i).orElse(null), wanted.get(i).to()))
-                .toList();
     }
 
     /** Returns those of these positions that exist and match, in no defined order. */

@@ -4,6 +4,7 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.PositionLag;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;

@@ -8,6 +8,7 @@ import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import java.util.HashMap;

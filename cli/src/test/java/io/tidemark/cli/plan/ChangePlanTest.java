@@ -2,6 +2,7 @@ package io.tidemark.cli.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.util.List;

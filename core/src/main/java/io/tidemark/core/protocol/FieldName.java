@@ -201,6 +201,8 @@ public final class FieldName {
     /** In a lag request, how to treat items that miss messages. In the response, their number. */
     public static final String LOSING = "losing";
 
+    public static final String KNOWS_FAILING = "knowsFailing";
+
     /** The order in which groups are listed. */
     public static final String SORT = "sort";
 

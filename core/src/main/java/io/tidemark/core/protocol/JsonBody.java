@@ -1,6 +1,7 @@
 package io.tidemark.core.protocol;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -35,9 +36,18 @@ public final class JsonBody {
      * @throws InvalidFieldException if the body is malformed
      */
     public static <T> T decode(byte[] bytes, Class<T> kind, String mistaken) {
+        return decode(bytes, JSON.reader(), kind, mistaken);
+    }
+
+    /** As {@link #decode}, for a body from RocketMQ, which does not quote numeric keys. */
+    public static <T> T decodeRocketMq(byte[] bytes, Class<T> kind, String mistaken) {
+        return decode(bytes, JSON.reader().with(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES), kind, mistaken);
+    }
+
+    private static <T> T decode(byte[] bytes, ObjectReader reader, Class<T> kind, String mistaken) {
         String problem;
         try {
-            T body = JSON.readValue(bytes, kind);
+            T body = reader.readValue(bytes, kind);
             if (body != null) {
                 return body;
             }

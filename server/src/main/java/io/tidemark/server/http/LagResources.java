@@ -62,7 +62,7 @@ final class LagResources {
         responses.ask(
                 request.requester(),
                 RequestCode.LIST_GROUP_LAG,
-                request.extFields().build(),
+                request.extFields().addFlag(FieldName.KNOWS_FAILING, true).build(),
                 reply,
                 response -> {
                     PageResponseHeader page = PageResponseHeader.from(response.extFields());
@@ -95,7 +95,7 @@ final class LagResources {
         responses.ask(
                 request.requester(),
                 RequestCode.DESCRIBE_GROUP_LAG,
-                request.groupFields().build(),
+                request.groupFields().addFlag(FieldName.KNOWS_FAILING, true).build(),
                 reply,
                 response -> {
                     PageResponseHeader page = PageResponseHeader.from(response.extFields());

@@ -8,10 +8,21 @@ final class GroupActivity {
     /** The totals are noted at this interval. A rate starts at the note before the last, which is thus 30 to 60 s old. */
     private static final long NOTE_MILLIS = 30_000;
 
-    private final Map<String, Seen> groups = new ConcurrentHashMap<>();
+    /** A group is failing if this share of the messages that it gets are retries, and they are at least so many. */
+    private static final int FAILING_PERCENT = 25;
 
-    /** The sums over a group's reported queues at one time. */
-    record Totals(long millis, long queues, long ends, long unread) {
+    private static final long RETRIES_MIN = 10;
+
+    /** Retries come in waves, with growing pauses. A failing group stays so for this long while it gets too few messages to judge it. */
+    private static final long FAILING_MILLIS = 10 * 60_000;
+
+    private final Map<String, Seen> groups = new ConcurrentHashMap<>();
+    private final Map<String, Failure> failing = new ConcurrentHashMap<>();
+
+    private record Failure(int percent, long millis) {}
+
+    /** The sums over a group's reported queues at one time. Its retry topics count only in {@code queues} and in {@code retried}, their read messages. */
+    record Totals(long millis, long queues, long ends, long unread, long retried) {
         private long read() {
             return ends - unread;
         }
@@ -22,7 +33,8 @@ final class GroupActivity {
                     && queues == before.queues
                     && millis > before.millis
                     && ends >= before.ends
-                    && read() >= before.read();
+                    && read() >= before.read()
+                    && retried >= before.retried;
         }
     }
 
@@ -44,8 +56,30 @@ final class GroupActivity {
             Totals now = tally.totals(nowMillis);
             long ran = tally.isRunning() ? nowMillis : ranMillis(group);
             Seen before = groups.get(group);
-            groups.put(group, before == null ? new Seen(now, now, now, ran) : before.next(now, ran));
+            Seen seen = before == null ? new Seen(now, now, now, ran) : before.next(now, ran);
+            groups.put(group, seen);
+            judge(group, seen);
         });
+        failing.entrySet()
+                .removeIf(group -> !tallies.containsKey(group.getKey())
+                        || nowMillis - group.getValue().millis() >= FAILING_MILLIS);
+    }
+
+    private void judge(String group, Seen seen) {
+        long retries = seen.last().retried() - seen.base().retried();
+        long all = retries + seen.last().read() - seen.base().read();
+        if (retries >= RETRIES_MIN && 100 * retries >= FAILING_PERCENT * all) {
+            failing.put(
+                    group, new Failure((int) (100 * retries / all), seen.last().millis()));
+        } else if (all >= RETRIES_MIN && 100 * retries < FAILING_PERCENT * all) {
+            failing.remove(group);
+        }
+    }
+
+    /** Returns the share of retries among a failing group's messages, or 0 if the group is not failing. */
+    int retriedPercent(String group) {
+        Failure failure = failing.get(group);
+        return failure == null ? 0 : failure.percent();
     }
 
     /** Returns when a sample last found a group running, in milliseconds since the epoch; 0 if none has. */

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up the rows of one group. Not thread-safe. */
@@ -27,6 +28,7 @@ public final class GroupTally {
             .thenComparing(GroupTally::group);
 
     private final String group;
+    private final int retriedPercent;
 
     /** The table owns their keys. Names are extracted from them only for the groups in a response. */
     private final List<LagSample.Row> rows = new ArrayList<>(1);
@@ -39,7 +41,7 @@ public final class GroupTally {
     /** The brokers whose dead letters have been added; null while there is none. */
     private @Nullable Set<String> counted;
 
-    private GroupStatus status = GroupStatus.IDLE;
+    private GroupStatus status;
     private long positions;
     private long unknownPositions;
     private long movedSeconds;
@@ -64,14 +66,20 @@ public final class GroupTally {
     private long ends;
     private long unread;
 
+    /** The messages that the group has read from its retry topics. Those are no progress, so the sums above leave them out. */
+    private long retried;
+
     /** Null while no queue has a cause. */
     private @Nullable CauseTally causes;
 
     /** The number of {@link #rows} that the table has. They precede the missing rows. */
     private int storedRows;
 
-    public GroupTally(String group) {
+    /** @param retriedPercent 0 unless the group is failing */
+    GroupTally(String group, int retriedPercent) {
         this.group = group;
+        this.retriedPercent = retriedPercent;
+        this.status = retriedPercent > 0 ? GroupStatus.FAILING : GroupStatus.IDLE;
     }
 
     public void add(RowLag row) {
@@ -117,8 +125,13 @@ public final class GroupTally {
         if (position.isReported() && !row.isUnknown() && !row.isUnreadDeadLetters()) {
             uncommitted = LagSum.plus(uncommitted, row.uncommitted(position, queueId, true));
             reportedQueues++;
-            ends += position.queueEnd();
-            unread += position.lag() - row.uncommitted(position, queueId, false);
+            long left = position.lag() - row.uncommitted(position, queueId, false);
+            if (row.isRetries()) {
+                retried += position.queueEnd() - left;
+            } else {
+                ends += position.queueEnd();
+                unread += left;
+            }
         }
     }
 
@@ -199,7 +212,7 @@ public final class GroupTally {
 
     /** Returns the sums from whose change the group's rates follow. */
     GroupActivity.Totals totals(long nowMillis) {
-        return new GroupActivity.Totals(nowMillis, reportedQueues, ends, unread);
+        return new GroupActivity.Totals(nowMillis, reportedQueues, ends, unread, retried);
     }
 
     boolean hasRow(String key) {
@@ -230,12 +243,14 @@ public final class GroupTally {
                 expired,
                 new LagSample.Reading(
                         uncommitted,
+                        retriedPercent,
                         possible(rates),
                         limit,
                         causes == null ? Set.of() : causes.topicsByToken().keySet()));
     }
 
-    public GroupLagSummary summary(LagSeries series, GroupRates rates) {
+    /** Returns the summary with a status that its reader knows. */
+    public GroupLagSummary summary(LagSeries series, GroupRates rates, UnaryOperator<GroupStatus> shown) {
         return new GroupLagSummary(
                 group,
                 (int) rows.stream()
@@ -251,7 +266,7 @@ public final class GroupTally {
                         .count(),
                 movedMillis(),
                 1_000 * committedSeconds,
-                status,
+                shown.apply(status),
                 orNull(current.lag()),
                 orNull(current.lagMillis()),
                 unknownPositions,
@@ -267,6 +282,7 @@ public final class GroupTally {
                 uncommitted == 0 ? null : uncommitted,
                 rates.isKnown() ? rates.inPerSecond() : null,
                 rates.isKnown() ? rates.outPerSecond() : null,
-                orNull(possible(rates).catchUpMillis()));
+                orNull(possible(rates).catchUpMillis()),
+                retriedPercent == 0 ? null : retriedPercent);
     }
 }

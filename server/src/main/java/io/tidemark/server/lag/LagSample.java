@@ -57,7 +57,12 @@ public record LagSample(
                     deadLetters,
                     PositionStanding.UNKNOWN,
                     expired,
-                    new Reading(PositionStanding.UNKNOWN, GroupRates.UNKNOWN, reading.limit(), reading.causes()));
+                    new Reading(
+                            PositionStanding.UNKNOWN,
+                            reading.retriedPercent(),
+                            GroupRates.UNKNOWN,
+                            reading.limit(),
+                            reading.causes()));
         }
     }
 
@@ -67,7 +72,7 @@ public record LagSample(
      * @param uncommitted how many messages of the lag it has read
      * @param causes the tokens of its queues' causes
      */
-    public record Reading(long uncommitted, GroupRates rates, LagLimit limit, Set<String> causes) {}
+    public record Reading(long uncommitted, int retriedPercent, GroupRates rates, LagLimit limit, Set<String> causes) {}
 
     /** The last known lag of one row of the table. Either number may be {@link PositionStanding#UNKNOWN}. */
     public record Row(String key, long lag, long lagMillis) {}

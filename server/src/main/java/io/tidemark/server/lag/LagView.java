@@ -14,10 +14,12 @@ import java.util.function.Predicate;
 public final class LagView {
     private final Map<String, BrokerReport> reports;
     private final Workers workers;
+    private final GroupActivity activity;
     private final long nowMillis;
     private final long nowNanos;
 
-    LagView(Map<String, BrokerReport> reports, long nowMillis, long nowNanos) {
+    LagView(Map<String, BrokerReport> reports, GroupActivity activity, long nowMillis, long nowNanos) {
+        this.activity = activity;
         this.reports = reports;
         this.workers = new Workers(reports.values());
         this.nowMillis = nowMillis;
@@ -27,6 +29,11 @@ public final class LagView {
     /** Returns the moment, in milliseconds since the epoch. */
     public long nowMillis() {
         return nowMillis;
+    }
+
+    /** Returns a tally without rows. */
+    public GroupTally tally(String group) {
+        return new GroupTally(group, activity.retriedPercent(group));
     }
 
     boolean isEmpty() {

@@ -106,7 +106,7 @@ public final class NodeLag implements AutoCloseable {
     /** Returns what is known now. A report that has expired, or is a deposed master's, gives only last known statuses. */
     public LagView view() {
         long nowNanos = nanoClock.getAsLong();
-        return new LagView(reports.current(store.claims(), nowNanos), wallMillis.getAsLong(), nowNanos);
+        return new LagView(reports.current(store.claims(), nowNanos), activity, wallMillis.getAsLong(), nowNanos);
     }
 
     /** Runs a short task once each broker has had the time to report a change of its topics or groups. */

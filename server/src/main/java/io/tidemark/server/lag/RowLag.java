@@ -40,6 +40,7 @@ public final class RowLag {
     private static final long REPORT_DELAY_MILLIS = 5_000;
 
     private static final String DEAD_LETTER_PREFIX = "%DLQ%";
+    private static final String RETRY_PREFIX = "%RETRY%";
 
     private final String key;
     private final OffsetRow offsets;
@@ -165,6 +166,12 @@ public final class RowLag {
         return activeMillis == QueueReportBody.NONE
                 && key.startsWith(DEAD_LETTER_PREFIX)
                 && RowKey.isOfDerivedTopic(key);
+    }
+
+    /** Whether this is one of the group's own retry topics. The first form of POP's joins the group and the topic with '_'. */
+    boolean isRetries() {
+        return key.startsWith(RETRY_PREFIX)
+                && (RowKey.isOfDerivedTopic(key) || key.startsWith(RETRY_PREFIX + RowKey.group(key) + '_'));
     }
 
     /** Returns when the i-th position last moved, in milliseconds since the epoch; 0 if that is unknown. */

@@ -21,7 +21,7 @@ public record TableTally(long revision, long positions, Map<String, GroupTally> 
         afterReading.run();
         Map<String, GroupTally> groups = new HashMap<>();
         for (int r = 0; r < rows.size(); r++) {
-            groups.computeIfAbsent(RowKey.group(rows.key(r)), GroupTally::new).add(view.row(rows.key(r), rows.row(r)));
+            groups.computeIfAbsent(RowKey.group(rows.key(r)), view::tally).add(view.row(rows.key(r), rows.row(r)));
         }
         view.addMissingRows(groups, key -> true);
         return new TableTally(table.summary().index(), table.summary().positions(), groups);

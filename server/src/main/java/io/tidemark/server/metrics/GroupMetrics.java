@@ -68,6 +68,12 @@ final class GroupMetrics {
         perGroup("consumers", "The group's connected consumers", Group::consumers);
         perGroup("dead_letters", "Messages that have entered the group's dead-letter queues", Group::deadLetters);
         perGroup("dead_letters_per_minute", "New dead letters, as a mean of 5 minutes", Group::deadLettersPerMinute);
+        perGroup(
+                "retried_percent",
+                "The share of retries among the messages that a failing group gets",
+                group -> group.reading().retriedPercent() == 0
+                        ? PositionStanding.UNKNOWN
+                        : group.reading().retriedPercent());
         perGroup("expired_messages", "Messages recently deleted before the group read them", Group::expired);
         perGroup(
                 "uncommitted_messages",

@@ -12,6 +12,7 @@ import io.tidemark.server.remoting.RequestObserver;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NodeStore;
 import io.tidemark.server.verdict.BrokerMembers;
+import io.tidemark.server.verdict.SkipReader;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -94,6 +95,11 @@ public final class NodeMetrics implements AutoCloseable {
     /** Registers the meters of the brokers' verdicts and takeovers. Call once. */
     public synchronized void watchVerdicts(BrokerMembers members) {
         unregistered.add(() -> new VerdictMeters(registry, members)::refresh);
+    }
+
+    /** Registers the gauge of skipped messages. Call once. The reader is asked for at each read, because the history opens later. */
+    public synchronized void watchSkips(Supplier<SkipReader> reader, BrokerMembers members, LongSupplier nowMillis) {
+        unregistered.add(() -> new SkipMeters(registry, reader, members, nowMillis)::refresh);
     }
 
     /** Adds the lag and status of consumer groups. Call once. */

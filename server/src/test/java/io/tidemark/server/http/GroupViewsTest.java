@@ -135,6 +135,7 @@ class GroupViewsTest extends PageInBrowser {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -57,8 +57,7 @@ class PageBrokersTest extends PageInBrowser {
         browser.awaitText("#broker-status", "Protected with 2 things to fix");
         assertThat(browser.text("#protection [data-key=a]")).contains("with 2 things to fix");
         assertThat(browser.text("#protection [data-key=b]")).doesNotContain("to fix");
-        assertThat(browser.text("#broker-facts"))
-                .contains("4 with it, plus currently 550 that pull consumers have not committed");
+        assertThat(browser.text("#broker-facts")).doesNotContain("with it");
         assertThat(browser.text("#fixes"))
                 .containsSubsequence("Late. 3 groups: <b>g</b> and 2 more.", "Commit.", "POP. On m:1.", "Unset.");
     }

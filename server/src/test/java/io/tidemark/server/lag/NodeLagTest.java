@@ -45,7 +45,7 @@ class NodeLagTest {
     private static final long TABLE_MILLIS = 1_000;
 
     private static final LagSample.Reading NO_READING =
-            new LagSample.Reading(0, GroupRates.UNKNOWN, LagLimit.NONE, Set.of());
+            new LagSample.Reading(0, 0, GroupRates.UNKNOWN, LagLimit.NONE, Set.of());
 
     private final FakeOffsetStore store = new FakeOffsetStore();
     private final AtomicLong elapsedMillis = new AtomicLong();

@@ -36,7 +36,7 @@ class RecentLagTest {
 
     private static GroupTally lagging(String group, long messages) {
         QueueReportBody body = new QueueReportBody(false, Map.of(TOPIC, List.of(new Queue(0, 0, messages))), Map.of());
-        GroupTally tally = new GroupTally(group);
+        GroupTally tally = new GroupTally(group, 0);
         tally.add(new RowLag(
                 TOPIC + '@' + group,
                 new AtStart(),

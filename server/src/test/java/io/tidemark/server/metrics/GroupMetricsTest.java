@@ -31,7 +31,7 @@ class GroupMetricsTest {
                             40,
                             7,
                             new LagSample.Reading(
-                                    5, new GroupRates(0.5, 2, 8_000), new LagLimit(100, UNKNOWN), Set.of("paused"))),
+                                    5, 0, new GroupRates(0.5, 2, 8_000), new LagLimit(100, UNKNOWN), Set.of("paused"))),
                     new LagSample.Group(
                             "a%|b",
                             null,
@@ -42,7 +42,7 @@ class GroupMetricsTest {
                             UNKNOWN,
                             UNKNOWN,
                             UNKNOWN,
-                            new LagSample.Reading(UNKNOWN, GroupRates.UNKNOWN, LagLimit.NONE, Set.of()))),
+                            new LagSample.Reading(UNKNOWN, 0, GroupRates.UNKNOWN, LagLimit.NONE, Set.of()))),
             List.of(new LagSample.Row("orders@billing", 12, 31_500), new LagSample.Row("t@billing@b", 0, UNKNOWN)),
             3,
             2);

@@ -108,9 +108,12 @@ class MonitoringFilesTest {
         Set<String> documented = documented();
 
         assertThat(exported).allMatch(name -> documented.contains(name) || documented.contains(whole(name)));
-        // Some JVM metrics appear only after a garbage collection, and the lag only on a leader with followers.
+        // Some JVM metrics appear only after a garbage collection, the lag only on a leader with followers, and skips
+        // only if there are any.
         assertThat(documented.stream().filter(name -> name.startsWith("tidemark_")))
-                .allMatch(name -> exported.contains(name) || name.equals("tidemark_follower_lag_entries"));
+                .allMatch(name -> exported.contains(name)
+                        || name.equals("tidemark_follower_lag_entries")
+                        || name.equals("tidemark_broker_skipped_messages"));
     }
 
     @ParameterizedTest

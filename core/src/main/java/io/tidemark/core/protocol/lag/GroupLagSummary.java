@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *     two, it covers the whole group
  * @param outPerSecond the rate at which the group has read in that time
  * @param catchUpMillis the time until no message is unread, at those rates; null if they are unknown or it never is
+ * @param retriedPercent the share of retries among the messages that a failing group gets; null for any other group
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record GroupLagSummary(
@@ -54,7 +55,8 @@ public record GroupLagSummary(
         @Nullable Long uncommitted,
         @Nullable Double inPerSecond,
         @Nullable Double outPerSecond,
-        @Nullable Long catchUpMillis) {
+        @Nullable Long catchUpMillis,
+        @Nullable Integer retriedPercent) {
     public GroupLagSummary {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(status, "status");

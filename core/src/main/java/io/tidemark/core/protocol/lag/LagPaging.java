@@ -72,6 +72,7 @@ public record LagPaging(@Nullable GroupStatus status, LagOrder sort, String afte
                         FieldName.SORT, sort == LagOrder.NAME ? "" : sort.name().toLowerCase(Locale.ROOT))
                 .addUnlessEmpty(FieldName.AFTER, after)
                 .addUnless(FieldName.MAX, max, MAX_DEFAULT);
+        fields.addFlag(FieldName.KNOWS_FAILING, true);
         consistency.toFields().forEach(fields::add);
         return fields;
     }

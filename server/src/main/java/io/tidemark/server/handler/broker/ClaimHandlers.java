@@ -73,7 +73,9 @@ public final class ClaimHandlers {
         String broker = NameFields.requireBroker(request.extFields(), brokers);
         NoteBrokerRequestHeader header = NoteBrokerRequestHeader.from(request.extFields());
         Caller caller = exchange.caller();
-        Author author = new Author(ChangeKind.CLAIM, caller.account(), caller.address(), reason(header), 0, 0);
+        String given = request.extFields().getOr(FieldName.REASON, "");
+        String reason = given.isEmpty() ? reason(header) : reason(header, given);
+        Author author = new Author(ChangeKind.CLAIM, caller.account(), caller.address(), reason, 0, 0);
         TableChange note = header.informational()
                 ? TableChange.informationalNote(broker, header.kind(), header.text())
                 : TableChange.note(broker, header.kind(), header.text());
@@ -92,6 +94,14 @@ public final class ClaimHandlers {
                 responder.failed(failure);
             }
         });
+    }
+
+    /** Puts an operator's reason in the place of a note's sentence. The audit log has all of it. */
+    private static String reason(NoteBrokerRequestHeader header, String given) {
+        String facts = header.text().substring(Math.max(0, header.text().lastIndexOf(" (")));
+        String sentence = Authors.shortened(
+                header.kind() + ": " + given, Math.max(SENTENCE_LENGTH_MIN, Author.TEXT_LENGTH_MAX - facts.length()));
+        return Authors.shortened(sentence + facts, Author.TEXT_LENGTH_MAX);
     }
 
     /** Returns as much of a notice as fits in the reason of an event. The facts come last, and matter more than the remedy. */

@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.broker;
 
-import io.tidemark.advice.BrokerEvent;
 import io.tidemark.advice.BrokerFacts;
 import io.tidemark.advice.SiteReport;
 import io.tidemark.advice.SkipHistory;
@@ -15,12 +14,6 @@ import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.core.protocol.verdict.RejectedClient;
-import io.tidemark.history.HistoryPage;
-import io.tidemark.history.HistoryRange;
-import io.tidemark.history.OffsetHistory;
-import io.tidemark.history.RecordedEvent;
-import io.tidemark.raft.ReadListener;
-import io.tidemark.raft.StoreFailure;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Need;
 import io.tidemark.server.request.BrokerNames;
@@ -32,11 +25,11 @@ import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import io.tidemark.server.verdict.BrokerMembers;
+import io.tidemark.server.verdict.SkipReader;
 import io.tidemark.table.OffsetRow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,41 +87,20 @@ public final class VerdictHandlers {
         switch (report) {
             case "" -> respond(exchange, named, null, SkipHistory.NONE);
             case "state" -> respond(exchange, named, SiteReport.Failovers.UNREAD, SkipHistory.NONE);
-            case "failovers" ->
-                readFailovers(
-                        named,
-                        failovers -> new SkipReader(store.history(), brokers)
-                                .read(failovers, skips -> respond(exchange, named, failovers, skips)));
+            case "failovers" -> {
+                if (named) {
+                    new SkipReader(store.history(), brokers)
+                            .read((failovers, skips) -> respond(exchange, true, failovers, skips));
+                } else {
+                    respond(
+                            exchange,
+                            false,
+                            SiteReport.Failovers.unreadable("the account lacks the permission GET for *@*"),
+                            SkipHistory.NONE);
+                }
+            }
             default -> throw InvalidFieldException.bad(FieldName.REPORT, report, "state or failovers");
         }
-    }
-
-    /** The figures do not need the history, so its failure only leaves out the failovers. */
-    private void readFailovers(boolean mayRead, Consumer<SiteReport.Failovers> then) {
-        if (!mayRead) {
-            then.accept(SiteReport.Failovers.unreadable("the account lacks the permission GET for *@*"));
-            return;
-        }
-        store.history().events(HistoryRange.of(""), "", OffsetHistory.PAGE_POSITIONS_MAX, new ReadListener<>() {
-            @Override
-            public void completed(long revision, HistoryPage<RecordedEvent> page) {
-                List<BrokerEvent.Source> events = page.items().stream()
-                        .flatMap(event -> BrokerEvent.brokerOf(event.subject(), brokers.told("")).stream()
-                                .map(broker -> new BrokerEvent.Source(
-                                        event.revision(),
-                                        event.timeMillis(),
-                                        broker,
-                                        event.author().reason())))
-                        .toList();
-                then.accept(SiteReport.Failovers.of(
-                        events, page.complete() && page.next().isEmpty()));
-            }
-
-            @Override
-            public void failed(StoreFailure failure) {
-                then.accept(SiteReport.Failovers.unreadable(failure.remark()));
-            }
-        });
     }
 
     /** The list can take megabytes, so it runs as a scan. Without {@code failovers}, it has no report. */

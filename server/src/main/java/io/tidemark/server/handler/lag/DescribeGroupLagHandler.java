@@ -70,7 +70,7 @@ public final class DescribeGroupLagHandler implements RequestHandler {
         private @Nullable LagView view;
 
         GroupScan(String group, LagPaging paging, ExtFields fields) {
-            this.tally = new GroupTally(group);
+            this.tally = lag.view().tally(group);
             this.page = new LagPage<>(paging, fields);
             this.withoutOffsetMax = paging.after().isEmpty() ? paging.max() : 0;
             this.large = paging.max() > LagPaging.MAX_DEFAULT;
@@ -136,7 +136,7 @@ public final class DescribeGroupLagHandler implements RequestHandler {
             }
             view.addMissingRows(Map.of(tally.group(), tally), key -> true).forEach(this::addQueuesWithoutOffset);
             GroupLagBody body = new GroupLagBody(
-                    tally.summary(lag.series(tally.group()), lag.rates(tally.group())),
+                    tally.summary(lag.series(tally.group()), lag.rates(tally.group()), page::shown),
                     page.items().stream().map(this::toPosition).toList(),
                     page.statuses(),
                     page.next(),

@@ -23,6 +23,7 @@ final class LagPage<T> {
     private static final int CURSOR_PARTS = 4;
 
     private final LagPaging paging;
+    private final boolean knowsFailing;
     private final LosingItems losingItems;
     private final @Nullable Place after;
     private final Map<GroupStatus, Long> statuses = new EnumMap<>(GroupStatus.class);
@@ -72,11 +73,13 @@ final class LagPage<T> {
         this.order = fields.flag(FieldName.REVERSE) ? Place.ORDER.reversed() : Place.ORDER;
         this.items = new TreeMap<>(order);
         this.paging = paging;
+        this.knowsFailing = fields.flag(FieldName.KNOWS_FAILING);
         this.after = paging.after().isEmpty() ? null : Place.of(paging.after());
     }
 
     /** @param name a group's name or a row's key */
-    void offer(LagStanding standing, long lag, String name, int queueId, T item) {
+    void offer(LagStanding actual, long lag, String name, int queueId, T item) {
+        LagStanding standing = new LagStanding(shown(actual.status()), actual.unknown(), actual.losing());
         if (losingItems.setsApart(standing)) {
             losing++;
         } else if (standing.hasStatus()) {
@@ -113,6 +116,11 @@ final class LagPage<T> {
     }
 
     /** Returns the number of items whose status is unknown. */
+    /** A Java client of 0.8.0 could not decode a response with the status {@code FAILING}. */
+    GroupStatus shown(GroupStatus status) {
+        return status == GroupStatus.FAILING && !knowsFailing ? GroupStatus.LAGGING : status;
+    }
+
     long unknown() {
         return unknown;
     }

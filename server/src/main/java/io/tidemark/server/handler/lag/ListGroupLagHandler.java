@@ -100,7 +100,7 @@ public final class ListGroupLagHandler implements RequestHandler {
                 scan(responder.table());
             }
             List<GroupLagSummary> groups = page.items().stream()
-                    .map(tally -> tally.summary(lag.shortSeries(tally.group()), lag.rates(tally.group())))
+                    .map(tally -> tally.summary(lag.shortSeries(tally.group()), lag.rates(tally.group()), page::shown))
                     .toList();
             long revision = sampled.map(TableTally::revision).orElse(responder.revision());
             page.respond(
@@ -137,7 +137,7 @@ public final class ListGroupLagHandler implements RequestHandler {
                 if (covers(row)) {
                     String group = RowKey.group(row);
                     if (matches(group)) {
-                        tallies.computeIfAbsent(group, GroupTally::new).add(view.row(row, offsets));
+                        tallies.computeIfAbsent(group, view::tally).add(view.row(row, offsets));
                     }
                 }
             });

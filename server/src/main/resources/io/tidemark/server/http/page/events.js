@@ -1,7 +1,7 @@
 /** Loads history's events, and words them as table cells. Does not use the DOM. */
 
 import {ask, askPages, LONG_TIMEOUT_MILLIS} from "./ask.js";
-import {count, dayAndTime, label as capitalized, number, since} from "./words.js";
+import {count, dayAndTime, label as capitalized, number, since, someOf} from "./words.js";
 import {operationsOf} from "./history.js";
 
 /** Bounds the changed positions that are loaded for a list of events. */
@@ -9,6 +9,7 @@ const PAGE_CHANGES = 2_000;
 const PAGES_MAX = 5;
 
 const OPERATIONS_MAX = 50;
+const QUEUES_NAMED_MAX = 8;
 
 const UNDOABLE = ["SET", "RESET", "IMPORT", "DELETE", "CLONE", "UNDO"];
 const WHY_NO_UNDO = {BOOKMARK: "It changed no offset.", CLAIM: "It changed no offset.", REWIND: "Undoing it could skip messages."};
@@ -103,11 +104,15 @@ function describe(changes) {
             : `${number(before)} → ${number(after)}`;
         return `${topic} queue ${queueId}: offset ${change}`;
     }
+    const topics = [...new Set(changes.map(({topic}) => topic))];
+    const where = changes.length > QUEUES_NAMED_MAX || topics.length > 1
+        ? someOf(topics)
+        : `${topics[0]} queues ${[...new Set(changes.map(({queueId}) => queueId))].join(", ")}`;
     return Object.entries(Object.groupBy(changes, directionOf)).map(([direction, some]) => {
         const distance = some.reduce((sum, {before, after}) => sum + Math.abs(after - before), 0);
         const total = direction === "back" || direction === "forward" ? ` by ${count(distance, "message")}` : "";
         return `${count(some.length, "offset")} ${total === "" ? "" : "moved "}${direction}${total}`;
-    }).join(", ");
+    }).join(", ") + (changes.length > 0 ? ` in ${where}` : "");
 }
 
 function directionOf({before, after}) {

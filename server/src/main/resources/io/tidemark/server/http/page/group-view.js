@@ -211,14 +211,14 @@ function figuresOf(summary) {
     ];
 }
 
-function catchUpOf({status, lag, catchUpMillis, outPerSecond}) {
+function catchUpOf({status, lag, catchUpMillis, outPerSecond, consumers}) {
     if (lag === 0) {
         return {value: "Caught up"};
     }
     if (catchUpMillis !== undefined) {
         return {value: ago(catchUpMillis), unit: "at these rates"};
     }
-    if (status === "STALLED" || status === "STOPPED" || outPerSecond === undefined || lag === undefined) {
+    if (status === "STALLED" || status === "STOPPED" || outPerSecond === undefined || lag === undefined || (consumers === 0 && outPerSecond === 0)) {
         return {value: "–"};
     }
     // A healthy group also has a small lag that never reaches 0.

@@ -21,6 +21,10 @@ export class GroupsView {
     #more = document.getElementById("more-filters");
     #deleted = new DeletedView();
     #typing = 0;
+
+    /** The search that the rows are for, and whether the focus waits for the rows of a newer one. */
+    #shownSearch = "";
+    #entersList = false;
     #watch;
 
     /**
@@ -34,7 +38,7 @@ export class GroupsView {
             this.#typing = setTimeout(() => {
                 const filters = Object.fromEntries(this.#filters.map(({name, value}) => [name, value]));
                 // Replace the history entry, so that each keystroke does not add one.
-                history.replaceState(null, "", firstPageOf({...currentView(), ...filters}));
+                history.replaceState(history.state, "", firstPageOf({...currentView(), ...filters}));
                 changed();
             }, TYPING_MILLIS);
         });
@@ -50,9 +54,17 @@ export class GroupsView {
         this.#search.addEventListener("keydown", (event) => {
             if (event.key === "ArrowDown") {
                 event.preventDefault();
-                this.#section.querySelector("tbody a, .pages a")?.focus();
+                this.#entersList = true;
+                this.#enterList();
             }
         });
+    }
+
+    #enterList() {
+        if (this.#entersList && visible(this.#shownSearch) === this.#search.value) {
+            this.#entersList = false;
+            this.#section.querySelector("tbody a, .pages a")?.focus();
+        }
     }
 
     /** Starts polling a view, and returns a function that stops it. The previous rows stay until new ones arrive. */
@@ -141,6 +153,8 @@ export class GroupsView {
         fillLinks(this.#section.querySelector(".pages"), links);
         setText(this.#section.querySelector(".unknown-lag"),
             groups.some((group) => group.unknownPositions > 0 && !isUnknown(group)) ? UNKNOWN_LAG_HINT : "");
+        this.#shownSearch = view.search;
+        this.#enterList();
     }
 
     #say(text) {

@@ -6,6 +6,7 @@ import {ago, agoText, number} from "./words.js";
 const STATUSES = new Map([
     ["STALLED", {text: "Stalled", sign: "failure", meaning: "Messages wait in at least one queue, whose offset does not move."}],
     ["STOPPED", {text: "Stopped", sign: "stopped", meaning: "Messages wait, and no consumer is running."}],
+    ["FAILING", {text: "Failing", sign: "failure", meaning: "At least a quarter of the messages that its consumers get are retries."}],
     ["LAGGING", {text: "Lagging", sign: "warning", meaning: "Consumers work, but more slowly than messages arrive, so the lag grows."}],
     ["REWOUND", {text: "Rewound", sign: "back", meaning: "An offset recently moved backward, so messages are read again."}],
     ["OK", {text: "OK", sign: "well", meaning: "Consumers are not known to be falling behind."}],
@@ -15,7 +16,7 @@ const STATUSES = new Map([
 /** As long as a message must wait before its queue is stalled. */
 const WAIT_MILLIS = 30_000;
 
-const BEHIND = ["STALLED", "STOPPED", "LAGGING"];
+const BEHIND = ["STALLED", "STOPPED", "FAILING", "LAGGING"];
 
 export const UNKNOWN_LAG_HINT = "Lag is known only for queues whose broker runs the broker plug-in and is connected to Tidemark. "
     + "The Brokers view lists those brokers.";
@@ -73,6 +74,9 @@ export function statusOf(item) {
     }
     if (has("paused") && item.status !== "STALLED") {
         return {...reported, text: "Paused", sign: "stopped", meaning: "An operator has set consumeEnable=false."};
+    }
+    if (item.status === "FAILING") {
+        return {...reported, note: `${item.retriedPercent} % retries`};
     }
     // The node's status looks only at offsets, which also advance past lost messages.
     const calm = item.status === "OK" || item.status === "IDLE";
@@ -149,7 +153,7 @@ export function statusLinks({statuses, unknown = 0, losing = 0}, chosen, hrefFor
         ...[...STATUSES].flatMap(([status, {text, sign}]) => [
             // These keep up, but have dead letters or messages that they will never read.
             ...(status === "OK" && (losing > 0 || chosen === "losing") ? [counted("losing", "With warnings", "warning", losing)] : []),
-            counted(status.toLowerCase(), text, sign, statuses[status]),
+            ...(status !== "FAILING" || statuses.FAILING > 0 || chosen === "failing" ? [counted(status.toLowerCase(), text, sign, statuses[status])] : []),
         ]),
     ];
 }

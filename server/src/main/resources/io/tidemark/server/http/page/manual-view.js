@@ -7,6 +7,8 @@ import {urlOf} from "./ask.js";
 /** Only these files become HTML. A shared link must not make the page render users' text from the API. */
 const PAGE_NAME = /^(?:[a-z]+\/)?[\w-][\w.-]*\.md$/;
 
+const RETRY_MILLIS = 2_000;
+
 export class ManualView {
 
     #section = document.getElementById("manual");
@@ -17,7 +19,7 @@ export class ManualView {
         const [message, text] = this.#section.querySelectorAll(":scope > :is(.message, article)");
         setText(message, "Loading …");
         text.replaceChildren();
-        loadPage(page || "README.md", end.signal).then((content) => {
+        const load = () => loadPage(page || "README.md", end.signal).then((content) => {
             end.signal.throwIfAborted();
             setText(message, "");
             text.replaceChildren(content);
@@ -27,8 +29,12 @@ export class ManualView {
         }).catch((failure) => {
             if (!end.signal.aborted) {
                 setText(message, `The manual cannot be shown: ${failure.message}`);
+                if (failure instanceof TypeError) { // the node cannot be reached
+                    setTimeout(load, RETRY_MILLIS);
+                }
             }
         });
+        load();
         return () => end.abort();
     }
 }
@@ -44,6 +50,8 @@ export async function loadPage(name, signal) {
     const template = document.createElement("template");
     template.innerHTML = marked.parse(await response.text());
     const {content} = template;
+    // The page cannot draw these diagrams, and the text beside each says the same.
+    content.querySelectorAll("pre:has(> .language-mermaid)").forEach((diagram) => diagram.remove());
     content.querySelectorAll("img").forEach((image) => image.src = new URL(image.getAttribute("src"), url));
     content.querySelectorAll("a").forEach((link) => redirect(link, url));
     for (const heading of content.querySelectorAll("h1, h2, h3, h4")) {

@@ -13,6 +13,7 @@ import {GroupsView} from "./groups-view.js";
 import {GroupWatch} from "./group-watch.js";
 import {ManualView} from "./manual-view.js";
 import {OverviewView} from "./overview-view.js";
+import {rememberPlace} from "./scroll.js";
 import {repeat} from "./repeat.js";
 import {ReportView} from "./report-view.js";
 import {showNodes} from "./cluster-view.js";
@@ -102,11 +103,15 @@ function showAddress() {
     showLegend();
 }
 
-addEventListener("hashchange", () => {
+addEventListener("hashchange", (event) => {
     const before = document.body.dataset.view;
+    const returns = rememberPlace(event);
     showAddress();
-    if (document.body.dataset.view !== before) {
+    const turnsPage = new URLSearchParams(new URL(event.oldURL).hash.slice(1)).get("after") !== (currentView().after || null);
+    if (!returns && (turnsPage || document.body.dataset.view !== before)) {
         scrollTo(0, 0);
+    }
+    if (document.body.dataset.view !== before) {
         document.getElementById(`${document.body.dataset.view}-title`).focus({preventScroll: true});
     }
 });

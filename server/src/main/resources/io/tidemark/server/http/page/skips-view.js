@@ -1,11 +1,13 @@
-/** The messages that groups never received, each with its offsets and the commands that deliver them. */
+/** The messages that groups never received, each with its offsets and the command that delivers them. */
 
-import {commandLine, MQADMIN_HINT} from "./next-steps.js";
+import {commandLine} from "./next-steps.js";
 import {dayAndTime} from "./words.js";
 import {fillSteps, keepChildren, setBadge, setText} from "./rows.js";
 
 const STATES = {
     OPEN: {text: "Not delivered", sign: "failure"},
+    DELIVERED: {text: "Delivered", sign: "still"},
+    DISMISSED: {text: "Dismissed", sign: "still"},
     REPLAYED: {text: "Replayed", sign: "still"},
     EXPIRED: {text: "Expired", sign: "still"},
 };
@@ -24,11 +26,9 @@ export function showSkips(panel, skips) {
         setBadge(item.querySelector(".badge"), STATES[skip.state]);
         setText(item.querySelector("h3 span"), skip.headline);
         setText(item.querySelector(".ranges"), [dayAndTime(skip.timeMillis), ...skip.ranges.map(rangeText)].join(" · "));
-        // One block, so that one click copies the commands of all queues.
         const command = skip.commands.length === 0 ? undefined : skip.commands.map(commandLine);
         fillSteps(item.querySelector("ul"), [...skip.advice.map((text) => ({text})), ...(command ? [{text: "", command}] : [])]);
     });
-    setText(panel.querySelector(".hint"), skips.some(({commands}) => commands.some(([program]) => program === "mqadmin")) ? MQADMIN_HINT : "");
 }
 
 /** Offsets have no separators here, as in the commands. */

@@ -16,6 +16,7 @@ export const TERMS = [
     term("Stalled", /\bstalled\b/i, "A queue's messages wait and its offset does not move, although the group is not known to be stopped.", STATUS),
     term("Stopped", /\bStopped\b|\bstopped groups?\b/, "Messages wait, and no consumer of the group is running.", STATUS),
     term("Lagging", /\bLagging\b|\blagging groups?\b/, "Consumers work, but more slowly than messages arrive.", STATUS),
+    term("Failing", /\bfailing\b/i, "At least a quarter of the messages that the group gets are retries.", STATUS),
     term("Rewound", /\brewound\b/i, "An offset has moved backward, so the group reads messages again.", STATUS),
     term("Idle", /\bIdle\b/, "No offset has moved for a minute, and no message is known to wait.", STATUS),
     term("Lag", /\bLag\b/, "The messages that wait for a group. mqadmin calls this Diff.", "using/lag.md#lag"),

@@ -1,8 +1,8 @@
 /**
  * Builds the health summary from a node's data. Its headline says what the worst problem means for consumers. Does not use the DOM.
  *
- * The levels are "well" (healthy), "warning" (a node, broker or group needs attention), "failure" (messages were skipped, or
- * Tidemark saves no offsets), and "unknown" (the groups or brokers could not be checked).
+ * The levels are "well" (healthy), "warning" (a node, broker or group needs attention), "failure" (Tidemark saves no
+ * offsets), and "unknown" (the groups or brokers could not be checked).
  */
 
 import {hasCause, hasDeadLetters, isCut, isUnknown} from "./lag.js";
@@ -37,21 +37,21 @@ export function judge(cluster, report = noReport("The brokers are loading."), gr
         links,
         brokerLinks,
     });
-    if (report.skipped) {
-        return verdict("failure", report.skipped.replace(/\.$/, ""));
-    }
     if (nodes.outage !== undefined) {
         return isPilot
             ? verdict(nodes.level, `Consumers are not affected, but ${nodes.outage}`)
             : verdict(nodes.level, `Brokers keep serving consumers, but ${nodes.outage}`, nodes.level === "failure" && outageRisk(report));
     }
-    const harm = waitingMessages(listing) ?? missingProtection(report, isPilot) ?? otherWarning(links, brokerLinks);
+    const harm = waitingMessages(listing) ?? failingMessages(listing) ?? missingProtection(report, isPilot) ?? otherWarning(links, report);
     if (harm !== undefined) {
         return verdict("warning", harm);
     }
     const [what, why] = listing === undefined ? ["groups", groups.why] : ["brokers", report.why];
     if (nodes.level === "warning") {
         return verdict("warning", `${why === undefined ? calm(report) : "Tidemark saves consumers' offsets"}, but a node needs attention`, why);
+    }
+    if (report.skipped) {
+        return verdict("warning", report.skipped.replace(/\.$/, ""));
     }
     return why === undefined
         ? verdict("well", calm(report))
@@ -124,6 +124,11 @@ function waitingMessages({groups, statuses} = {groups: [], statuses: {}}) {
     return `Some messages are not being consumed by ${all <= 1 ? `group ${known[0].group}` : count(all, "group")}`;
 }
 
+function failingMessages({groups} = {groups: []}) {
+    const failing = groups.filter((group) => group.status === "FAILING" && !isUnknown(group));
+    return failing.length === 0 ? undefined : `Many messages fail in ${failing.length === 1 ? `group ${failing[0].group}` : count(failing.length, "group")}`;
+}
+
 function missingProtection({brokers, fixes}, isPilot) {
     const urgent = new Set(fixes.filter(({urgency}) => urgency !== "ADVICE").map(({broker}) => broker));
     const inState = (...states) => brokers.filter(({broker, state}) => urgent.has(broker) && states.includes(state)).map(({broker}) => broker);
@@ -139,17 +144,17 @@ function missingProtection({brokers, fixes}, isPilot) {
         : `Consumers' offsets may not be protected in a failover of ${someOf(unknown)}`;
 }
 
-function otherWarning(links, brokerLinks) {
+function otherWarning(links, {fixes}) {
     if (links.length > 0) {
         return "Consumer groups need attention";
     }
-    return brokerLinks.length > 0 ? "Consumers may be affected by a problem on a broker" : undefined;
+    return fixes.some(({urgency}) => urgency !== "ADVICE") ? "Consumers may be affected by a problem on a broker" : undefined;
 }
 
 function linksToBrokers({fixes, skipped}) {
     const urgent = fixes.filter(({urgency}) => urgency !== "ADVICE");
     return [
-        ...(skipped ? [{text: "Skipped messages", sign: "failure", href: hrefOf({view: "report"})}] : []),
+        ...(skipped ? [{text: "Skipped messages", sign: "warning", href: hrefOf({view: "report"})}] : []),
         ...urgent.slice(0, 1).map(({urgency}) =>
             ({text: `${count(urgent.length, "thing")} to fix now`, sign: URGENCIES[urgency], href: hrefOf({view: "brokers"})})),
     ];
@@ -172,9 +177,13 @@ function groupLinks({groups, statuses, unknown, cut}) {
         sign: "warning",
         href: hrefOf(some.length === 1 && !cut ? {group: some[0].group} : {view: "groups"}),
     }];
+    // The node also counts an unknown group under its last status.
+    const stopped = groups.filter(({status}) => status === "STOPPED");
+    const unknownStopped = stopped.filter(isUnknown).length;
     return [
         ...counted("stalled", "failure", statuses.STALLED),
-        ...counted("stopped", "stopped", statuses.STOPPED),
+        ...counted("stopped", "stopped", unknownStopped > 0 && unknownStopped === stopped.length ? 0 : statuses.STOPPED - unknownStopped),
+        ...counted("failing", "failure", statuses.FAILING),
         ...(unknown > 0 ? [{text: `${count(unknown, "group")} with unknown status`, sign: "unknown", href: hrefOf({status: "unknown"})}] : []),
         ...counted("lagging", "warning", statuses.LAGGING),
         ...listed("with dead letters", groups.filter(hasDeadLetters)),

@@ -1,6 +1,7 @@
-package io.tidemark.server.handler.broker;
+package io.tidemark.server.verdict;
 
 import io.tidemark.advice.BrokerEvent;
+import io.tidemark.advice.BrokerNote;
 import io.tidemark.advice.SiteReport;
 import io.tidemark.advice.SkipHistory;
 import io.tidemark.advice.SkipNote;
@@ -19,29 +20,63 @@ import io.tidemark.table.OffsetView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the skipped offsets, and the resets since, from the history. The report says how many skips a failed or cut read leaves out. */
-record SkipReader(OffsetHistory history, BrokerNames brokers) {
+/** Reads the failovers, the skipped offsets and what has become of them from the history. The report says how many skips a failed or cut read leaves out. */
+public record SkipReader(OffsetHistory history, BrokerNames brokers) {
     private static final Logger LOG = LoggerFactory.getLogger(SkipReader.class);
     private static final int PAGES_MAX = 5;
 
     /** A failover without a note of its own has the time of its count, which follows the offsets. */
     private static final long EARLIER_MILLIS = Duration.ofHours(1).toMillis();
 
-    /** Reads nothing unless a failover has counted skips. */
-    void read(SiteReport.Failovers failovers, Consumer<SkipHistory> then) {
-        OptionalLong first = failovers.rows().stream()
-                .filter(row -> row.skipped() > 0)
-                .mapToLong(BrokerEvent::timeMillis)
+    /** Reads the brokers' events, and the groups' only if a broker has announced skips. A failure leaves out the failovers. */
+    public void read(BiConsumer<SiteReport.Failovers, SkipHistory> then) {
+        history.events(HistoryRange.of(""), "", OffsetHistory.PAGE_POSITIONS_MAX, new ReadListener<>() {
+            @Override
+            public void completed(long revision, HistoryPage<RecordedEvent> page) {
+                List<BrokerEvent.Source> events = page.items().stream()
+                        .flatMap(event -> BrokerEvent.brokerOf(event.subject(), brokers.told("")).stream()
+                                .map(broker -> new BrokerEvent.Source(
+                                        event.revision(),
+                                        event.timeMillis(),
+                                        broker,
+                                        event.author().reason())))
+                        .toList();
+                SiteReport.Failovers failovers = SiteReport.Failovers.of(
+                        events, page.complete() && page.next().isEmpty());
+                readSkips(events, failovers, skips -> then.accept(failovers, skips));
+            }
+
+            @Override
+            public void failed(StoreFailure failure) {
+                then.accept(SiteReport.Failovers.unreadable(failure.remark()), SkipHistory.NONE);
+            }
+        });
+    }
+
+    private void readSkips(
+            List<BrokerEvent.Source> events, SiteReport.Failovers failovers, Consumer<SkipHistory> then) {
+        OptionalLong first = LongStream.concat(
+                        failovers.rows().stream()
+                                .filter(row -> row.skipped() > 0)
+                                .mapToLong(BrokerEvent::timeMillis),
+                        ofKind(events, SkipNote.FILTERS_KIND).mapToLong(BrokerEvent.Source::timeMillis))
                 .min();
         if (first.isEmpty()) {
             then.accept(SkipHistory.NONE);
             return;
         }
+        Map<String, Long> dismissals = ofKind(events, SkipNote.Kind.DISMISSED.token())
+                .collect(Collectors.toMap(BrokerEvent.Source::broker, BrokerEvent.Source::revision, Math::max));
         long sinceMillis = Math.max(0, first.getAsLong() - EARLIER_MILLIS);
         read(
                 ChangeKind.CLAIM,
@@ -49,7 +84,12 @@ record SkipReader(OffsetHistory history, BrokerNames brokers) {
                 notes -> read(
                         ChangeKind.RESET,
                         sinceMillis,
-                        resets -> then.accept(new SkipHistory(notes(notes), resets(resets)))));
+                        resets -> then.accept(new SkipHistory(notes(notes), resets(resets), dismissals))));
+    }
+
+    private static Stream<BrokerEvent.Source> ofKind(List<BrokerEvent.Source> events, String kind) {
+        return events.stream()
+                .filter(event -> BrokerNote.parse(event.reason()).kind().equals(kind));
     }
 
     private void read(ChangeKind kind, long sinceMillis, Consumer<List<RecordedEvent>> then) {

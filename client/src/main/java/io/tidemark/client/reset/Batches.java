@@ -1,4 +1,4 @@
-package io.tidemark.cli.plan;
+package io.tidemark.client.reset;
 
 import java.time.Duration;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.List;
 public final class Batches {
 
     /** Positions per read, and per commit of an import at full speed. A node handles so many within milliseconds. */
-    static final int POSITIONS_MAX = 16_000;
+    public static final int POSITIONS_MAX = 16_000;
 
     /** Positions per commit at the start of an import. */
     private static final int IMPORT_POSITIONS_MIN = 1_000;
@@ -47,7 +47,7 @@ public final class Batches {
      * wait after a batch grows with its size, so a batch is one second's worth of the lowest limit that could have
      * admitted the earlier batches.
      */
-    static int importPositions(int committed, Duration elapsed) {
+    public static int importPositions(int committed, Duration elapsed) {
         long perSecond = committed / (BURST_SECONDS + elapsed.toSeconds() + 1);
         return (int) Math.min(POSITIONS_MAX, Math.max(IMPORT_POSITIONS_MIN, perSecond));
     }

@@ -1,4 +1,4 @@
-package io.tidemark.cli.plan;
+package io.tidemark.client.reset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

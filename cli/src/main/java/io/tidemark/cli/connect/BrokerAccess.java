@@ -1,4 +1,4 @@
-package io.tidemark.cli.offset;
+package io.tidemark.cli.connect;
 
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerQueues;
@@ -19,7 +19,18 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options for connecting to RocketMQ brokers, whose accounts and certificates are separate from Tidemark's. */
-final class BrokerAccess {
+public final class BrokerAccess {
+
+    /** What to check if a broker cannot be read. */
+    public static final String REMEDY =
+            "This host must be able to reach each broker. One with ACL needs --broker-access-key. One that"
+                    + " enforces TLS needs --broker-tls-ca, and may need --broker-tls-cert and --broker-tls-key.";
+
+    /** Connects to RocketMQ's servers. The caller must close each connection. Thread-safe. */
+    public interface Opener {
+        /** Connects to HOST:PORT, and throws {@link IllegalArgumentException} for any other form. */
+        BrokerQueues open(String address) throws UnavailableException;
+    }
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
@@ -63,9 +74,27 @@ final class BrokerAccess {
     /** Cached, because the secret may come from a pipe that can be read only once. Null until it is read. */
     private @Nullable Credentials credentials;
 
+    /** Checks the options, and reads their files. */
+    public Opener opener(Duration timeout, Terminal terminal) throws IOException {
+        Optional<Credentials> account = credentials(terminal);
+        Optional<TlsOptions> tls = tls();
+        return address -> open(ServerAddress.parseRocketMq(address), timeout, tls, account);
+    }
+
     /** Connects to a broker. The caller must close the connection. */
-    BrokerQueues open(ServerAddress broker, Duration timeout, Terminal terminal)
+    public BrokerQueues open(ServerAddress broker, Duration timeout, Terminal terminal)
             throws UnavailableException, IOException {
+        Optional<Credentials> account = credentials(terminal);
+        return open(broker, timeout, tls(), account);
+    }
+
+    /** Returns why a request to RocketMQ has failed. A connection's failure has its cause in parentheses, and then a remedy that is meant for nodes. */
+    public static String describe(Exception failure) {
+        String message = String.valueOf(failure.getMessage());
+        return failure.getCause() == null ? message : message.replaceFirst("\\): .*", ")");
+    }
+
+    private Optional<Credentials> credentials(Terminal terminal) throws IOException {
         if ((accessKey == null) != (secretKeyFile == null)) {
             throw new ParameterException(
                     spec.commandLine(), "--broker-access-key and --broker-secret-key-file are required together");
@@ -78,8 +107,14 @@ final class BrokerAccess {
                 throw new ParameterException(spec.commandLine(), e.getMessage(), e);
             }
         }
+        return Optional.ofNullable(credentials);
+    }
+
+    private BrokerQueues open(
+            ServerAddress broker, Duration timeout, Optional<TlsOptions> tls, Optional<Credentials> account)
+            throws UnavailableException {
         try {
-            return BrokerQueues.open(broker, timeout, tls(), Optional.ofNullable(credentials));
+            return BrokerQueues.open(broker, timeout, tls, account);
         } catch (IllegalArgumentException unusableFile) {
             throw new ParameterException(spec.commandLine(), unusableFile.getMessage(), unusableFile);
         }

@@ -1,7 +1,8 @@
-package io.tidemark.cli.plan;
+package io.tidemark.client.reset;
 
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -29,16 +30,18 @@ public record PlannedMove(
         return !Objects.equals(from, to);
     }
 
-    boolean isNew() {
+    /** Returns whether the move creates the position. */
+    public boolean isNew() {
         return from == null && to != null;
     }
 
-    boolean isDeletion() {
+    /** Returns whether the move removes the position. */
+    public boolean isDeletion() {
         return from != null && to == null;
     }
 
     /** Whether messages that were read will be read again. */
-    boolean isBackwards() {
+    public boolean isBackwards() {
         return from != null && to != null && to < from;
     }
 
@@ -50,5 +53,21 @@ public record PlannedMove(
     /** Returns the target position. Must not be called on a deletion. */
     public Position wanted() {
         return new Position(key, Objects.requireNonNull(to, "to"));
+    }
+
+    /** Returns the targets of the moves that set an offset. */
+    public static List<Position> written(List<PlannedMove> moves) {
+        return moves.stream()
+                .filter(move -> move.to() != null)
+                .map(PlannedMove::wanted)
+                .toList();
+    }
+
+    /** Returns the positions that the moves delete. */
+    public static List<PositionKey> removed(List<PlannedMove> moves) {
+        return moves.stream()
+                .filter(move -> move.to() == null)
+                .map(PlannedMove::key)
+                .toList();
     }
 }
