@@ -70,6 +70,12 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
                 new ObservedStall(),
                 new FrozenOffsets(),
                 new SurprisesScenario(),
+                new FailingScenario(),
+                new JavaResets(),
+                new LostTopic(Distribution.V5_5_1),
+                new LostTopic(Distribution.V4_9),
+                new ScanScenario("scan-5.5.1", Distribution.V5_5_1),
+                new ScanScenario("scan-4.9.7", Distribution.V4_9),
                 new PilotScenario());
     }
 

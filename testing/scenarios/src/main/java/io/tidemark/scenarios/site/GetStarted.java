@@ -19,6 +19,7 @@ import java.util.List;
 
 /** Runs every command of {@code docs/get-started.md} on a master and a slave under traffic, and checks the output that it shows. */
 public final class GetStarted implements Scenario {
+
     @Override
     public String name() {
         return "get-started";
@@ -26,14 +27,14 @@ public final class GetStarted implements Scenario {
 
     @Override
     public String description() {
-        return "the guide: a pilot on one node, three nodes, the full mode, a failover, a new RocketMQ, backing out, and a second pilot";
+        return "the guide: a scan, three nodes, the full mode, a failover, a new RocketMQ, backing out, and a pilot afterwards";
     }
 
     @Override
     public void run(Stage stage) throws Exception {
         Walk walk = new Walk(stage, new Recipe("get-started.md"));
-        walk.pilot();
-        walk.grow();
+        walk.scan();
+        walk.installThreeNodes();
         walk.protect();
         walk.rehearse();
         walk.upgradeRocketMq();
@@ -41,11 +42,32 @@ public final class GetStarted implements Scenario {
         walk.secondPilot();
     }
 
+    /** Runs every command of {@code docs/pilot.md}. */
+    public static final class Pilot implements Scenario {
+        @Override
+        public String name() {
+            return "pilot-guide";
+        }
+
+        @Override
+        public String description() {
+            return "the guide to a pilot: one node, the report, three nodes, and the full mode";
+        }
+
+        @Override
+        public void run(Stage stage) throws Exception {
+            Walk walk = new Walk(stage, new Recipe("pilot.md"));
+            walk.pilot();
+            walk.grow("member join");
+            walk.protect();
+        }
+    }
+
     /** Runs the blocks of a guide, without the steps of other pages. */
     static void follow(Stage stage, Recipe guide) throws Exception {
         Walk walk = new Walk(stage, guide);
         walk.pilot();
-        walk.grow();
+        walk.grow("member promote");
         walk.protect();
         walk.rehearse();
         walk.backOut();
@@ -65,6 +87,7 @@ public final class GetStarted implements Scenario {
         private final List<LinkedRocketMq> homes = new ArrayList<>();
         private String install = "";
         private String gate = "";
+        private final String nameServer;
 
         Walk(Stage stage, Recipe guide) throws Exception {
             this.guide = guide;
@@ -73,6 +96,7 @@ public final class GetStarted implements Scenario {
             Replication.Controller replication = Replication.Controller.onFreePort(false);
             stage.launchNameServer(Distribution.V5_3, replication.nameServerSettings());
             stage.nameServer().awaitStarted();
+            nameServer = stage.nameServer().address();
             while (homes.size() < 2) {
                 homes.add(new LinkedRocketMq(stage, "broker-stock", Distribution.V5_3));
             }
@@ -83,6 +107,24 @@ public final class GetStarted implements Scenario {
             brokerName = replicas.awaitMaster().name();
             traffic = replicas.traffic(replicas.awaitMaster());
             traffic.start();
+        }
+
+        void scan() throws InterruptedException {
+            String command = next("scan")
+                    .replaceFirst("[0-9.]+:9876", nameServer)
+                    .replace("bin/tidemark scan", "bin/tidemark scan --duration 15s");
+            compare("scan", guide.nextOutput(), hosts.desk().run(command));
+        }
+
+        void installThreeNodes() throws InterruptedException {
+            follow(hosts.desk(), "bin/site");
+            String installNode = next("n1/install");
+            compare("n1/install", guide.nextOutput(), hosts.install(1, installNode));
+            hosts.install(2, installNode);
+            hosts.install(3, installNode);
+            follow(hosts.node(1), "cluster form");
+            gate = guide.find("`(sudo tidemark brokers check [^`]*--allow-observing[^`]*)`")
+                    .replace("broker-a", brokerName);
         }
 
         void pilot() throws Exception {
@@ -114,13 +156,13 @@ public final class GetStarted implements Scenario {
                             .forEach(text -> requireText(figures, text)));
         }
 
-        void grow() throws InterruptedException {
+        void grow(String join) throws InterruptedException {
             follow(hosts.desk(), "bin/site");
             String installNode = next("n1/install");
             hosts.install(1, installNode);
             compare("n2/install", guide.nextOutput(), hosts.install(2, installNode));
             hosts.install(3, installNode);
-            follow(hosts.node(1), "member promote");
+            follow(hosts.node(1), join);
             report.check("the cluster has three nodes, and the broker observes without a restart", () -> {
                 requireText(hosts.node(3).run("tidemark cluster status"), "FOLLOWER");
                 requireText(hosts.node(3).run(gate), "OBSERVING");
@@ -130,6 +172,7 @@ public final class GetStarted implements Scenario {
 
         void protect() throws Exception {
             String full = next("--mode full");
+            install = full.replace(" --mode full", "");
             ShownOutput installed = guide.nextOutput();
             roll(
                     home -> {

@@ -108,8 +108,7 @@ public final class Troubleshooting implements Scenario {
                 consumer.client.resume();
                 awaitValue("the received messages", consumer.received::size, 110);
                 page.await("skipped", "offsets history", this::onNode);
-                page.await("skipped", "brokers report", this::onNode);
-                page.run("skipped", "resetOffsetByTime", this::onBroker);
+                page.run("skipped", "redeliver", this::onNode);
                 awaitValue("the received messages", consumer.received::size, 115);
                 awaitOffset(110);
             }
@@ -170,9 +169,7 @@ public final class Troubleshooting implements Scenario {
         }
 
         void bugReport() throws Exception {
-            // The test's shell stops at the first failed command, and the check fails while the verdict settles.
-            hosts.node(1).run("tidemark brokers check broker-a --wait 2m");
-            page.run("bug report", "cluster status", this::onNode);
+            page.run("bug report", "--bug-report", command -> onNode(command + " || [ $? = 1 ]"));
             page.run("bug report", "journalctl", this::onNode);
             page.run("bug report", "brokerStatus", this::onBroker);
             String attached = hosts.node(1).run("cat tidemark-*.txt")

@@ -35,7 +35,7 @@ record SkipReplay(String name, LostTail.Promotion promotion, Distribution releas
 
     @Override
     public String description() {
-        return "the report of a pilot names the skipped messages, and its commands deliver them";
+        return "the report of a pilot names the skipped messages, and one command delivers them or offers a reset";
     }
 
     @Override
@@ -54,7 +54,8 @@ record SkipReplay(String name, LostTail.Promotion promotion, Distribution releas
         }
         stage.nameServer().awaitMaster(side.topic(), old);
         Groups groups = new Groups(side, release);
-        groups.start("push", Kind.PUSH);
+        GroupConsumer push = groups.start("push", Kind.PUSH);
+        groups.start("orderly", Kind.ORDERLY);
         GroupConsumer pull = groups.start("lite-pull", Kind.LITE_PULL);
         awaitEnd(groups, old);
 
@@ -82,25 +83,43 @@ record SkipReplay(String name, LostTail.Promotion promotion, Distribution releas
 
         OperatorTools tools = new OperatorTools(stage);
         stage.report().check("the report begins with the skips, and the history has their offsets", () -> {
-            awaitReport(tools, "Consumers never received " + 2 * skipped + " messages");
+            awaitReport(tools, "Consumers never received " + 3 * skipped + " messages");
             String range = "queue 0, offsets " + Trial.MESSAGES + " to " + (Trial.MESSAGES + LOST - 1);
             for (String command : List.of("brokers report", "offsets history --group " + pull.group())) {
                 String printed = run(tools, command).replaceAll("\\s+", " ");
                 requireEqual("'" + range + "' in " + printed, printed.contains(range), true);
             }
         });
-        stage.report().check("the printed commands deliver each skipped message", () -> {
-            String printed = run(tools, "brokers report");
+        stage.report().check("a push group gets each skipped message once, also after a second run", () -> {
+            int before = push.deliveries().size();
+            stage.report()
+                    .note(tools.shell("tidemark redeliver --group " + push.group() + " --execute 2>&1", 0)
+                            .out());
+            run(tools, "redeliver --group " + push.group() + " --execute");
+            master.process().await("the redelivery", () -> push.deliveries().containsAll(expected));
+            // A copy would have arrived with the others.
+            Thread.sleep(3_000);
+            requireEqual("the further deliveries", push.deliveries().size() - before, skipped);
+        });
+        stage.report().check("the other groups are offered one reset each, with its repeats", () -> {
+            String printed = tools.shell("tidemark redeliver --execute 2>&1", 1).out();
             stage.report().note(printed);
-            boolean mustStop = printed.contains("Stop pull consumers");
+            boolean mustStop = printed.contains("Stop its pull consumers");
             if (mustStop) {
                 pull.close();
             }
-            new OfferedCommands(stage, release).runAll(printed.substring(0, printed.indexOf("\nConclusion")));
+            int before = pull.deliveries().size();
+            requireEqual(
+                    "the resets",
+                    new OfferedCommands(stage, release).runAll(printed).size(),
+                    2);
             if (mustStop) {
                 pull.start();
             }
             awaitDelivery(groups, master, expected);
+            long repeats = Long.parseLong(printed.replaceAll("(?s).*?Group lite-pull.*?repeats (\\d+).*", "$1"));
+            master.process().await("the repeats", () -> pull.deliveries().size() - before >= skipped + repeats);
+            requireEqual("the repeats", (long) pull.deliveries().size() - before - skipped, repeats);
         });
         stage.report().check("the replayed skips no longer lead the report", () -> awaitReport(tools, "Conclusion"));
         groups.all().forEach(GroupConsumer::close);
