@@ -130,8 +130,7 @@ record Conclusion(
         }
         List<String> remedies = removable.stream().map(Loss::remedy).distinct().toList();
         long ways = removable.stream().map(Loss::kind).distinct().count();
-        return " With or without Tidemark, RocketMQ itself can remove " + Words.count(ways, "way")
-                + " to lose messages, at a cost. "
+        return " RocketMQ alone can prevent " + Words.count(ways, "way") + " of losing messages, at a cost. "
                 + (remedies.size() == 1 ? remedies.get(0) : "Each loss names its remedy.");
     }
 

@@ -27,6 +27,9 @@ public record ScanReport(
             "A scan does not see the repeats of delayed, timer and transactional messages, past failovers,"
                     + " or the settings that limit the full mode. A pilot does.";
 
+    /** A slave may copy its master's offsets only this often. */
+    private static final long PERIOD_MILLIS_MIN = 60_000;
+
     private static final String PILOT = " Next, follow docs/get-started.md.";
 
     /** The messages that consumers would receive twice if the master died and they restarted: at the scan's end, on average, and at most. */
@@ -45,7 +48,8 @@ public record ScanReport(
     /**
      * Draws the conclusion from the scanned brokers.
      *
-     * @param failures one sentence for each broker that could not be read throughout */
+     * @param failures one sentence for each broker that could not be read throughout
+     */
     public static ScanReport of(long periodMillis, List<ScannedBroker> scanned, List<String> failures) {
         List<ScannedBroker> sampled =
                 scanned.stream().filter(ScannedBroker::hasSamples).toList();
@@ -58,8 +62,8 @@ public record ScanReport(
         List<String> unseen = Stream.concat(
                         failures.stream(), sampled.stream().flatMap(broker -> broker.unseen().stream()))
                 .toList();
-        Advice verdict =
-                conclude(brokers, losses, sampled.stream().anyMatch(ScannedBroker::hasMoved), failures.isEmpty());
+        Advice verdict = conclude(
+                periodMillis, brokers, losses, sampled.stream().anyMatch(ScannedBroker::hasMoved), failures.isEmpty());
         return new ScanReport(
                 verdict.gain(),
                 verdict.text(),
@@ -77,7 +81,8 @@ public record ScanReport(
 
     private record Advice(String gain, String text) {}
 
-    private static Advice conclude(List<Broker> brokers, List<Loss> losses, boolean hasMoved, boolean isComplete) {
+    private static Advice conclude(
+            long periodMillis, List<Broker> brokers, List<Loss> losses, boolean hasMoved, boolean isComplete) {
         String prevention = Conclusion.prevention(losses);
         Broker gaining = brokers.stream()
                 .filter(broker -> !Conclusion.isLittle(
@@ -97,6 +102,10 @@ public record ScanReport(
             return new Advice(
                     "unknown",
                     "There is no conclusion yet, because some brokers were not read. Remove the causes, and scan again.");
+        } else if (periodMillis < PERIOD_MILLIS_MIN) {
+            return new Advice(
+                    "unknown",
+                    "There is no conclusion yet, because a scan of less than a minute can miss the worst moment. Scan for longer.");
         } else if (!hasMoved) {
             return new Advice(
                     "unknown",
@@ -104,7 +113,7 @@ public record ScanReport(
         }
         return new Advice(
                 "no",
-                "At this load, the site does not need Tidemark: a master's death repeats at most "
+                "At this load, the site does not need Tidemark: a master's death repeats up to about "
                         + Words.count(
                                 brokers.stream()
                                         .mapToLong(broker -> broker.repeats().peak())

@@ -41,7 +41,7 @@ public record SiteReport(
         List<LegendEntry> legend) {
     /** How a broker gets the plug-in. */
     public static final String BEGIN =
-            "Run your site's brokers/install on the broker's host, and restart the broker. Without a site, copy the tidemark-broker jar into its lib/ directory, and add tidemarkServers=HOST:PORT,... and tidemarkMode=observe to its broker.conf.";
+            "Run your site's brokers/install on the broker's host, and restart the broker. Without a site, copy the tidemark-broker jar into its lib/ directory, and write tidemarkServers=HOST:PORT,... and tidemarkMode=observe to its conf/tidemark/BROKER_NAME.conf.";
 
     private static final int GROUPS_MAX = 10;
 

@@ -59,7 +59,9 @@ class ScanReportTest {
     }
 
     @Test
-    void anIdleOrPartlyReadSiteGetsNoAllClear() {
+    void anIdleOrPartlyReadSiteOrAShortScanGetsNoAllClear() {
+        assertThat(ScanReport.of(10_000, List.of(lone(1_200)), List.of()).gain())
+                .isEqualTo("unknown");
         assertThat(ScanReport.of(60_000, List.of(lone(0)), List.of()).gain()).isEqualTo("unknown");
         assertThat(ScanReport.of(60_000, List.of(lone(1_200)), List.of("b was not read."))
                         .gain())

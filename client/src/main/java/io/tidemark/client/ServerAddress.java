@@ -40,6 +40,6 @@ public record ServerAddress(String host, int port) {
 
     /** Parses a broker's address. RocketMQ joins brokerIP1 and the port without brackets, also for an IPv6 address. */
     public static ServerAddress parseRocketMq(String text) {
-        return parse(text.replaceFirst("^([^\\[]*:.*):([0-9]+)$", "[$1]:$2"));
+        return parse(text.replaceFirst("^([^\\[/]*:[^/]*):([0-9]+)$", "[$1]:$2"));
     }
 }

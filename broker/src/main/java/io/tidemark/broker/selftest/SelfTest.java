@@ -48,23 +48,25 @@ public final class SelfTest {
             return arguments.length == 1 && arguments[0].matches("-h|--help") ? PASSED : USAGE;
         }
         Properties brokerConf;
+        Path ownFile;
         try {
             Properties ofBroker = PluginSettings.readAsRocketMq(Paths.get(arguments[0]));
-            brokerConf = OwnFile.addTo(ofBroker, OwnFile.of(OwnFile.rocketMqHome(), brokerName(ofBroker)));
+            ownFile = OwnFile.of(OwnFile.rocketMqHome(), brokerName(ofBroker));
+            brokerConf = OwnFile.addTo(ofBroker, ownFile);
         } catch (IOException | IllegalArgumentException e) {
             out.println("Cannot read the broker's settings as the user " + system.getProperty("user.name") + ": " + e);
             return USAGE;
         }
         SelfTest test = new SelfTest(out);
         try {
-            test.test(brokerConf, system);
+            test.test(brokerConf, ownFile, system);
         } catch (IllegalArgumentException e) {
             test.fail("settings", String.valueOf(e.getMessage()), "Correct that before you restart the broker.");
         }
         return test.hasFailed ? FAILED : PASSED;
     }
 
-    private void test(Properties brokerConf, Properties system) throws InterruptedException {
+    private void test(Properties brokerConf, Path ownFile, Properties system) throws InterruptedException {
         RocketMqVersion release = installedRelease();
         PluginSettings settings = PluginSettings.load(brokerConf, system, release == null ? "" : release.nameIfNewer());
         if (settings == null) {
@@ -72,7 +74,8 @@ public final class SelfTest {
             fail(
                     "settings",
                     misspelt == null ? "tidemarkServers is not set, so the plug-in does nothing" : misspelt,
-                    "Name the file that the broker gets with -c, and test the jar in its lib directory. Then install the plug-in, or set tidemarkServers.");
+                    "Name the file that the broker gets with -c, and test the jar in its lib directory. Then install the plug-in, or set tidemarkServers in "
+                            + ownFile + ".");
             return;
         }
         String brokerName = BrokerName.inTidemark(brokerName(brokerConf));

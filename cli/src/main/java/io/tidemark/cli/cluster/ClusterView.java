@@ -77,6 +77,11 @@ public final class ClusterView {
                 .orElseGet(this::whyNoLeader);
     }
 
+    /** Returns whether any node has responded. */
+    public boolean isHeard() {
+        return cluster.nodes().stream().anyMatch(node -> node.status().isPresent());
+    }
+
     /** Returns what is wrong although there may be a leader. */
     Optional<String> fault() {
         return split(cluster)
@@ -89,7 +94,10 @@ public final class ClusterView {
     /** Returns each warning of each node, after the node's name. */
     public List<String> troubles() {
         return nodes().stream()
-                .flatMap(node -> node.trouble().stream().map(trouble -> node.name() + ": " + trouble))
+                .flatMap(node -> node.trouble().stream()
+                        .map(trouble -> node.name().equals(node.client()) && trouble.contains(node.name())
+                                ? trouble
+                                : node.name() + ": " + trouble))
                 .toList();
     }
 
@@ -201,7 +209,7 @@ public final class ClusterView {
             return "no leader has responded, and " + ChangePlan.count(late, "node")
                     + " did not respond in time. A node on an overloaded"
                     + " host may still be running. Try again, or raise --answer-timeout.";
-        } else if (cluster.nodes().stream().anyMatch(node -> node.status().isPresent())) {
+        } else if (isHeard()) {
             return "there is no leader: nothing can be committed until a majority of the voters is running, and its nodes reach each other on the Raft port. "
                     + EFFECT;
         }

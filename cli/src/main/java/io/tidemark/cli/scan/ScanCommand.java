@@ -146,7 +146,7 @@ public final class ScanCommand implements Callable<Integer> {
         throw new CommandFailedException(
                 ExitCode.UNAVAILABLE,
                 "no name server listed its brokers: " + String.join("; ", failures)
-                        + ". Check the address; a name server's port is usually 9876. One that enforces TLS needs --broker-tls-ca.");
+                        + ". Check the address; a name server's port is usually 9876. If it closes the connection, it may enforce TLS, and need --broker-tls-ca.");
     }
 
     private List<Registration> selected(List<Registration> all) throws CommandFailedException {

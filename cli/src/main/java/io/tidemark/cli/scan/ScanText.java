@@ -40,6 +40,9 @@ record ScanText(Terminal terminal, OutputOption output, ScanReport report) {
                         repeats.peak());
             }
         }
+        if (report.brokers().stream().anyMatch(broker -> broker.slaves() == 0)) {
+            terminal.paragraph(0, "Without a slave, the figures are estimates for a crash and a restart.");
+        }
         if (!report.groups().isEmpty()) {
             terminal.out().println();
             printGroups(shown(report.groups()));
@@ -57,8 +60,7 @@ record ScanText(Terminal terminal, OutputOption output, ScanReport report) {
                     2,
                     "Now, mean, peak: how far the master's offsets were ahead of its slave's at the end of these "
                             + Words.duration(report.periodMillis())
-                            + ", on average, and at most. Without a slave, the figures are estimates of what"
-                            + " the master has not saved. Consumers that keep running repeat these messages only if they use POP.");
+                            + ", on average, and at most. Consumers that keep running repeat these messages only if they use POP.");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.cli.skip;
 
+import io.tidemark.advice.SiteReport;
 import io.tidemark.advice.Skip;
 import io.tidemark.advice.SkipNote;
 import io.tidemark.cli.connect.BrokerAccess;
@@ -8,9 +9,11 @@ import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.exit.FailureReport;
+import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.ReasonOption;
 import io.tidemark.client.BrokerQueues;
@@ -22,6 +25,7 @@ import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -93,11 +97,18 @@ public final class RedeliverCommand implements Callable<Integer> {
             throw new CommandFailedException(ExitCode.USAGE, "--dismiss needs --reason, which the history keeps.");
         }
         try (TidemarkClient client = servers.client()) {
-            List<Skip> skips = openSkips(client);
+            SiteReport report = readReport(client);
+            List<Skip> open = report.skips().stream()
+                    .filter(skip -> skip.state() == Skip.State.OPEN)
+                    .toList();
+            List<Skip> skips = open.stream().filter(this::isChosen).toList();
             if (skips.isEmpty()) {
-                plans.output().rows(terminal, COLUMNS).close();
+                requireKnownNames(client, report);
+                if (!plans.output().forPeople()) {
+                    plans.output().rows(terminal, COLUMNS).close();
+                }
                 terminal.say("No skipped message waits for its delivery"
-                        + (group == null && topic == null && broker == null ? "." : " there."));
+                        + (open.isEmpty() ? "." : " there. For the others: " + servers.command("redeliver")));
                 return ExitCode.DONE;
             }
             Operation operation = client.operation(reason.text());
@@ -105,8 +116,8 @@ public final class RedeliverCommand implements Callable<Integer> {
         }
     }
 
-    private List<Skip> openSkips(TidemarkClient client) throws TidemarkException, CommandFailedException {
-        var report = SiteReading.read(client, true).report();
+    private static SiteReport readReport(TidemarkClient client) throws TidemarkException, CommandFailedException {
+        SiteReport report = SiteReading.read(client, true).report();
         if (!report.failovers().wereRead()) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
@@ -116,11 +127,30 @@ public final class RedeliverCommand implements Callable<Integer> {
                     ExitCode.FAILED,
                     "a node of 0.8.0 cannot record a delivery. Upgrade the nodes first. Nothing was sent.");
         }
-        return report.skips().stream()
-                .filter(skip -> skip.state() == Skip.State.OPEN)
-                .filter(skip ->
-                        matches(group, skip.group()) && matches(topic, skip.topic()) && matches(broker, skip.broker()))
-                .toList();
+        return report;
+    }
+
+    private boolean isChosen(Skip skip) {
+        return matches(group, skip.group()) && matches(topic, skip.topic()) && matches(broker, skip.broker());
+    }
+
+    /** A mistyped name must not look like an all-clear. A broadcasting group has skips, but no offsets. */
+    private void requireKnownNames(TidemarkClient client, SiteReport report)
+            throws TidemarkException, CommandFailedException {
+        if (report.brokers().stream().noneMatch(known -> matches(broker, known.broker())) && broker != null) {
+            throw new CommandFailedException(
+                    ExitCode.NOT_FOUND,
+                    "there is no broker " + new FreeText(broker) + ". 'tidemark brokers list' lists the brokers.");
+        }
+        String name = group;
+        if (name != null
+                && report.skips().stream().noneMatch(skip -> skip.group().equals(name))
+                && !GroupSuggestion.groups(client).contains(name)) {
+            GroupSuggestion.offer(client, terminal, name, Optional.empty());
+            throw new CommandFailedException(
+                    ExitCode.NOT_FOUND,
+                    "there is no group " + new FreeText(name) + ". 'tidemark groups list' lists the groups.");
+        }
     }
 
     private static boolean matches(@Nullable String wanted, String name) {

@@ -44,7 +44,13 @@ record SiteStatus(ClusterView cluster, @Nullable SiteReport report, List<GroupLa
         List<Finding> findings = new ArrayList<>();
         SiteReport report = null;
         List<GroupLag> groups = List.of();
-        if (cluster.exitCode() != ExitCode.DONE) {
+        if (!cluster.isHeard()) {
+            String text =
+                    "No node has responded. Brokers keep serving their consumers, but no failover is protected while the nodes are down. "
+                            + String.join("; ", cluster.troubles());
+            return new SiteStatus(
+                    cluster, null, groups, List.of(new Finding("nodes", text, "tidemark", "cluster", "status")));
+        } else if (cluster.exitCode() != ExitCode.DONE) {
             findings.add(new Finding("nodes", cluster.summary()));
         }
         if (cluster.hasLeader()) {

@@ -113,6 +113,8 @@ record StatusText(Terminal terminal, OutputOption output, Servers servers) {
                 }
             }
             printRest(document.brokers(), ", none worse");
+        } else if (document.findings().isEmpty()) {
+            terminal.paragraph(0, "No broker with the plug-in has connected yet.");
         }
         if (!document.groups().isEmpty()) {
             terminal.out().println();

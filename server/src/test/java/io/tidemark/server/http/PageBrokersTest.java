@@ -20,7 +20,7 @@ class PageBrokersTest extends PageInBrowser {
     private static final String VERDICTS = "/api/v1/report";
 
     @Test
-    void bannerLeadsToTheCauseRemedyFigureAndMembers() throws Exception {
+    void bannerLeadsToTheCauseRemedyAndMembers() throws Exception {
         ObjectNode bad = verdict("c", "UNPROTECTED", "<b>It\u202e lags.</b>");
         bad.putArray("skippedGroups").add("<b>g</b>");
         page.respond(
@@ -34,7 +34,7 @@ class PageBrokersTest extends PageInBrowser {
         click("#verdict-brokers a");
         browser.awaitText("#fixes", "<b>It\\u202e lags.</b>");
         assertThat(keys("#protection")).containsExactly("c", "b", "a");
-        assertThat(browser.text("#broker-facts")).contains("about 1,200 messages without Tidemark, and 4 with it");
+        assertThat(browser.text("#brokers")).as("only the report has estimates").doesNotContain("1,200");
         assertThat(browser.text("#fixes")).containsSubsequence("lags", "Fix it.", "Silent.", "<b>g</b>");
         assertThat(browser.text("#replicas tbody").strip())
                 .isEqualTo("10.0.0.8:10911\tSlave\tFull\t0.4.0\t5.5.0\t120 ms\tUnprotected");

@@ -121,7 +121,7 @@ class PageLayoutTest extends PageInBrowser {
         show("#view=groups");
 
         browser.awaitText("#groups tbody", NAME);
-        browser.awaitText("#headline", "Some messages are not being consumed");
+        browser.awaitText("#headline", "consume");
         assertThat(browser.evaluate("return document.querySelector('#groups tbody tr').getBoundingClientRect().top")
                         .asInt())
                 .isLessThan(280);

@@ -2,6 +2,7 @@ package io.tidemark.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +52,20 @@ class PageManualTest extends PageInBrowser {
                         }
                         return pages.size > 40 ? broken : ["too few pages"];
                         """)).isEmpty();
+    }
+
+    @Test
+    void goingBackReturnsToTheOldPlace() throws Exception {
+        show("#view=manual&page=get-started.md");
+        browser.awaitText("#manual", "Scan your brokers");
+        assertThat(browser.text("#manual")).doesNotContain("flowchart");
+        browser.evaluate("scrollTo(0, 900)");
+        click("#manual a[href*='pilot.md']");
+        browser.awaitText("#manual", "Read the report");
+
+        browser.evaluate("history.back()");
+
+        Awaitility.await().until(() -> browser.evaluate("return scrollY").asInt(), top -> top == 900);
     }
 
     @Test

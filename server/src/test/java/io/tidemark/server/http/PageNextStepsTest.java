@@ -64,7 +64,10 @@ class PageNextStepsTest extends PageInBrowser {
         show("#group=g");
 
         browser.awaitText("#steps", advice);
-        assertThat(commands()).isEmpty();
+        // A reset can wait for a consumer that hangs, so it comes with the commands that show why.
+        assertThat(commands())
+                .allMatch(command ->
+                        cause.equals("held") && command.matches("sh bin/mqadmin (consumerStatus|queryMsgByOffset) .*"));
     }
 
     @Test

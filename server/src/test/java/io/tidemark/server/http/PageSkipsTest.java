@@ -27,7 +27,7 @@ class PageSkipsTest extends PageInBrowser {
 
         show(view);
 
-        browser.awaitText("#verdict[data-level=failure] #headline", SKIPPED);
+        browser.awaitText("#verdict[data-level=warning] #headline", SKIPPED);
         assertThat(browser.text(section + " .skips"))
                 .containsSubsequence(
                         "Group <b>|g never received",

@@ -121,12 +121,13 @@ function waitingMessages({groups, statuses} = {groups: [], statuses: {}}) {
         return undefined;
     }
     const all = (statuses.STALLED ?? 0) + statuses.STOPPED - (listed.length - known.length);
-    return `Some messages are not being consumed by ${all <= 1 ? `group ${known[0].group}` : count(all, "group")}`;
+    // A phone cuts the headline, so it begins with the name.
+    return all <= 1 ? `Group ${known[0].group} does not consume some messages` : `Some messages are not being consumed by ${count(all, "group")}`;
 }
 
 function failingMessages({groups} = {groups: []}) {
     const failing = groups.filter((group) => group.status === "FAILING" && !isUnknown(group));
-    return failing.length === 0 ? undefined : `Many messages fail in ${failing.length === 1 ? `group ${failing[0].group}` : count(failing.length, "group")}`;
+    return failing.length === 0 ? undefined : `${failing.length === 1 ? `Group ${failing[0].group} fails` : `${count(failing.length, "group")} fail`} many messages`;
 }
 
 function missingProtection({brokers, fixes}, isPilot) {

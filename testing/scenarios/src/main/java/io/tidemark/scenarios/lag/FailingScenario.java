@@ -84,6 +84,7 @@ final class FailingScenario implements Scenario {
         stage.report().check("the group gets the messages of its filter", () -> {
             requireEqual("some messages were dropped", received.size() < MESSAGES / 2, true);
             received.clear();
+            groups.tools().shell("tidemark redeliver --group mxied --execute", 5);
             stage.report().note(groups.tools().screen("redeliver", "--group", "mixed", "--execute"));
             Awaitility.await("the redelivery")
                     .atMost(Duration.ofMinutes(1))
