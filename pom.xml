@@ -128,7 +128,7 @@
         <helm.version>4.2.0</helm.version>
         <kubernetes.version>1.34.3</kubernetes.version>
 
-        <!-- Supplied by the publisher; see docs/internals/publishing.md. -->
+        <!-- Supplied by the publisher; see HACKING.md. -->
         <publish.url/>
         <publish.scm.connection/>
         <publish.scm.url/>
@@ -659,7 +659,7 @@
                 </plugins>
             </build>
         </profile>
-        <!-- What a public Maven repository requires; see docs/internals/publishing.md. -->
+        <!-- What a public Maven repository requires; see HACKING.md. -->
         <profile>
             <id>publish</id>
             <build>
@@ -678,27 +678,27 @@
                                         <requireProperty>
                                             <property>publish.url</property>
                                             <regex>.+</regex>
-                                            <regexMessage>Set -Dpublish.url; see docs/internals/publishing.md.</regexMessage>
+                                            <regexMessage>Set -Dpublish.url; see HACKING.md.</regexMessage>
                                         </requireProperty>
                                         <requireProperty>
                                             <property>publish.scm.connection</property>
                                             <regex>.+</regex>
-                                            <regexMessage>Set -Dpublish.scm.connection; see docs/internals/publishing.md.</regexMessage>
+                                            <regexMessage>Set -Dpublish.scm.connection; see HACKING.md.</regexMessage>
                                         </requireProperty>
                                         <requireProperty>
                                             <property>publish.scm.url</property>
                                             <regex>.+</regex>
-                                            <regexMessage>Set -Dpublish.scm.url; see docs/internals/publishing.md.</regexMessage>
+                                            <regexMessage>Set -Dpublish.scm.url; see HACKING.md.</regexMessage>
                                         </requireProperty>
                                         <requireProperty>
                                             <property>publish.developer.name</property>
                                             <regex>.+</regex>
-                                            <regexMessage>Set -Dpublish.developer.name; see docs/internals/publishing.md.</regexMessage>
+                                            <regexMessage>Set -Dpublish.developer.name; see HACKING.md.</regexMessage>
                                         </requireProperty>
                                         <requireProperty>
                                             <property>publish.developer.email</property>
                                             <regex>.+</regex>
-                                            <regexMessage>Set -Dpublish.developer.email; see docs/internals/publishing.md.</regexMessage>
+                                            <regexMessage>Set -Dpublish.developer.email; see HACKING.md.</regexMessage>
                                         </requireProperty>
                                     </rules>
                                 </configuration>

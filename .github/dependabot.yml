@@ -7,7 +7,7 @@ updates:
     groups:
       patches:
         update-types: [patch]
-    # pom.xml and docs/internals/dependencies.md give the reasons.
+    # pom.xml and HACKING.md give the reasons.
     ignore:
       - dependency-name: io.tidemark:*
       - dependency-name: org.apache.rocketmq:*

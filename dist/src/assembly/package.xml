@@ -62,7 +62,7 @@
                 <include>README.zh-CN.md</include>
                 <include>SECURITY.md</include>
                 <include>testing/README.md</include>
-                <include>testing/fixtures/README.md</include>
+                <include>testing/*/README.md</include>
                 <include>LICENSE</include>
                 <include>NOTICE</include>
             </includes>

@@ -3,7 +3,7 @@ package io.tidemark.core.offset;
 /**
  * The format levels. A level says which kinds of data a log and a snapshot may hold. A cluster's level is replicated
  * state and never decreases. A node reads every level, and serves only the newest.
- * {@code docs/reference/format-levels.md} lists what each level adds.
+ * {@code docs/operating/upgrade.md} lists what each level adds.
  */
 public final class FormatLevel {
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/operating/bootstrap.md with nodes that always start with the same arguments. */
+/** Follows docs/operating/install.md with nodes that always start with the same arguments. */
 @Tag("slow")
 class WaitingNodesTest {
 

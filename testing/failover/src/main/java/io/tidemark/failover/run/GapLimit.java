@@ -2,7 +2,7 @@ package io.tidemark.failover.run;
 
 import java.time.Duration;
 
-/** Limits on the time without any acknowledged commit, over many rounds. See docs/internals/fault-testing.md. */
+/** Limits on the time without any acknowledged commit, over many rounds. See testing/failover/README.md. */
 public record GapLimit(Duration p50, Duration p99, Duration max) {
 
     /** When the leader dies, pauses or becomes unreachable. */
