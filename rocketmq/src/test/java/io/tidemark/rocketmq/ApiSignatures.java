@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  */
 final class ApiSignatures {
 
-    private static final Set<String> API_PACKAGES = Set.of("io.tidemark.client", "io.tidemark.client.reset", "io.tidemark.rocketmq");
+    private static final Set<String> API_PACKAGES =
+            Set.of("io.tidemark.client", "io.tidemark.client.reset", "io.tidemark.rocketmq");
     private static final Pattern TIDEMARK_TYPE = Pattern.compile("io\\.tidemark\\.[a-z.]+[A-Z][\\w$]*");
 
     /** Modifiers that callers do not depend on, or that only some JDKs print. */
