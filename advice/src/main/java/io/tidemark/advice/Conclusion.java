@@ -62,17 +62,14 @@ record Conclusion(
                         && !REPLICA_IS_DOWN.contains(check.verdict().kind()))) {
             return "Do not switch yet: " + obstacle(unready);
         }
-        String advice = advice();
-        // A conclusion has one recommendation. The losses still name their remedies.
-        return advice
-                + (advice.startsWith(SWITCH) ? "" : remedies(losses))
-                + (unready.isEmpty() ? "" : " At the moment, " + obstacle(unready));
+        return advice() + (unready.isEmpty() ? "" : " At the moment, " + obstacle(unready));
     }
 
     private static boolean isFaulty(BrokerState state) {
         return !state.isReady() && state != BrokerState.NOT_COVERED;
     }
 
+    /** Has one recommendation: the full mode, or else RocketMQ's own remedies. */
     private String advice() {
         String ways = prevention(losses);
         long periodMillis =
@@ -82,7 +79,7 @@ record Conclusion(
             return SWITCH + "without it, consumers of this site skip messages in a failover.";
         } else if (most.isEmpty() || periodMillis < PILOT_MIN.toMillis()) {
             return "It is too early to conclude: the figures cover " + period + ", and need at least an hour."
-                    + (ways.isEmpty() ? "" : " Whatever they show, the full mode " + ways);
+                    + (ways.isEmpty() ? "" : " Whatever they show, the full mode " + ways) + remedies(losses);
         }
         boolean isBrief = periodMillis < Duration.ofDays(1).toMillis();
         String repeats = gain(most.get(), "would repeat") + (isBrief ? ", going by " + period : "") + ".";
@@ -92,12 +89,13 @@ record Conclusion(
             return SWITCH + repeats;
         } else if (isBrief) {
             return "Do not switch yet: the figures show little gain, but cover " + period
-                    + " and may miss your busiest hour.";
+                    + " and may miss your busiest hour." + remedies(losses);
         }
         return "This site gains little from the full mode: " + repeats
                 + (losses.stream().anyMatch(loss -> loss.kind().equals(Loss.UNKNOWN))
                         ? " That leaves out the losses that are not known."
-                        : "");
+                        : "")
+                + remedies(losses);
     }
 
     /** Returns what only the full mode does about the losses, as the end of a sentence; or "". */

@@ -53,11 +53,10 @@ public record SiteReport(
      *
      * @param rows newest first
      * @param note their totals, and what is missing
+     * @param leftOut whether the history could not be read
      */
-    public record Failovers(List<BrokerEvent> rows, String note) {
-        public static final Failovers UNREAD = new Failovers(List.of(), "");
-
-        private static final String LEFT_OUT = "The failovers are left out: ";
+    public record Failovers(List<BrokerEvent> rows, String note, boolean leftOut) {
+        public static final Failovers UNREAD = new Failovers(List.of(), "", false);
 
         public static Failovers of(List<BrokerEvent.Source> events, boolean complete) {
             List<BrokerEvent> rows = BrokerEvent.join(events).stream()
@@ -65,15 +64,13 @@ public record SiteReport(
                     .toList();
             String totals = rows.isEmpty() ? "No failover or restart is recorded." : BrokerEvent.totals(rows);
             return new Failovers(
-                    rows, (totals + (complete ? "" : " The history is incomplete, so some may be missing.")).strip());
+                    rows,
+                    (totals + (complete ? "" : " The history is incomplete, so some may be missing.")).strip(),
+                    false);
         }
 
         public static Failovers unreadable(String why) {
-            return new Failovers(List.of(), LEFT_OUT + Words.sentence(why));
-        }
-
-        public boolean wereRead() {
-            return !note.startsWith(LEFT_OUT);
+            return new Failovers(List.of(), "The failovers are left out: " + Words.sentence(why), true);
         }
     }
 

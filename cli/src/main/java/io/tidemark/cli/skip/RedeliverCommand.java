@@ -118,7 +118,7 @@ public final class RedeliverCommand implements Callable<Integer> {
 
     private static SiteReport readReport(TidemarkClient client) throws TidemarkException, CommandFailedException {
         SiteReport report = SiteReading.read(client, true).report();
-        if (!report.failovers().wereRead()) {
+        if (report.failovers().leftOut()) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
                     "the skipped messages are unknown. " + report.failovers().note());

@@ -38,7 +38,7 @@ final class SkipMeters {
         if (System.nanoTime() - dueNanos >= 0 && !members.verdicts().isEmpty()) {
             dueNanos = System.nanoTime() + READ_NANOS;
             reader.get().read((failovers, history) -> {
-                if (failovers.wereRead()) {
+                if (!failovers.leftOut()) {
                     skips = history.skips(nowMillis.getAsLong(), members.facts(), failovers);
                 }
             });
