@@ -120,7 +120,7 @@ class ArchitectureTest {
             .resideOutsideOfPackages("io.tidemark.server..", "io.tidemark.client..")
             .and()
             .haveNameNotMatching(
-                    "io\\.tidemark\\.raft\\.rpc\\.Peer(Admission|ConnectionLimit|Connector|FrameCheck|ProtocolGate|Server|Tls)(\\$.*)?")
+                    "io\\.tidemark\\.raft\\.rpc\\.Peer(Admission|Calls|ConnectionLimit|Connector|FrameCheck|ProtocolGate|Server|Tls)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");
