@@ -55,7 +55,7 @@ final class Plan {
                 + "\n";
     }
 
-    /** Returns the settings of the plug-in that the broker has now. Without a jar, the lines in broker.conf are left over from an earlier one. */
+    /** Returns the settings of the plug-in that the broker has now. Without a jar, a broker.conf that names servers has them from an earlier one. */
     private WrittenSettings present(String name, List<RocketMqHome> homes) throws IOException {
         for (RocketMqHome home : homes) {
             Path own = OwnFile.of(home.directory, name);
@@ -63,7 +63,8 @@ final class Plan {
                 return new WrittenSettings(OwnFile.addTo(conf.settings, own), new Properties());
             }
         }
-        return new WrittenSettings(new Properties(), new Properties());
+        WrittenSettings written = new WrittenSettings(conf.settings, new Properties());
+        return written.servers().isEmpty() ? written : new WrittenSettings(new Properties(), new Properties());
     }
 
     /** The nodes would reject a broker that the site's account lacks. RocketMQ's default is the host's name. */
