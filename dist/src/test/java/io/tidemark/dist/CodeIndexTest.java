@@ -137,7 +137,8 @@ class CodeIndexTest {
         Set<String> exceptions = codes(Gap.values(), Texts::label);
         exceptions.addAll(words("core", "protocol/verdict/Uncovered"));
         exceptions.addAll(words("advice", "verdict/UncoveredProgress", "transactions"));
-        exceptions.addAll(words("advice", "Fix", "node", "group"));
+        exceptions.addAll(words(
+                "advice", "Fix", "node", "group", Texts.label(Notice.STALLED_SLAVE), Texts.label(Notice.NO_ROLE)));
         return exceptions;
     }
 

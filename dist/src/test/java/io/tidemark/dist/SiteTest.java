@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SiteTest {
     private static final String INSTALL = "site/brokers/install mq mq/conf/broker.conf --user $(id -u)";
 
+    private static final String OWN_FILE = "mq/conf/tidemark/*.conf";
+
     @TempDir
     static Path directory;
 
@@ -93,14 +95,14 @@ class SiteTest {
             })
     void brokersSettingsStayIntactAndUndoRestoresEveryByte(String text) throws IOException {
         Files.writeString(conf, text, ISO_8859_1);
-        Properties before = settings();
         String files = run("find mq | sort");
 
         run(INSTALL);
-        assertThat(settings()).containsAllEntriesOf(before).containsEntry("tidemarkMode", "observe");
+        assertThat(settings()).containsEntry("tidemarkMode", "observe");
         run(INSTALL + " --mode full; " + INSTALL);
         assertThat(settings()).containsEntry("tidemarkMode", "full");
-        assertThat(conf).content(ISO_8859_1).containsOnlyOnce("tidemarkServers=127.0.0.1:" + port);
+        assertThat(run("cat " + OWN_FILE)).containsOnlyOnce("tidemarkServers=127.0.0.1:" + port);
+        assertThat(conf).content(ISO_8859_1).isEqualTo(text);
 
         run(INSTALL + " --undo");
         assertThat(conf).content(ISO_8859_1).isEqualTo(text);
@@ -111,9 +113,7 @@ class SiteTest {
     void manualsStepsByHandHaveTheSettingsOfTheScript() throws IOException {
         run("cp -a site three; bin/site three --nodes 127.0.0.2,127.0.0.3; " + INSTALL.replace("site/", "three/"));
 
-        String installed =
-                run("sed -nE 's|=/.*/|=/etc/rocketmq/|; s|/secret|/broker.secret|; /^tidemark/p' mq/conf/broker.conf")
-                        .replaceAll("127(\\.0\\.0\\.\\d):" + port, "10$1:7911");
+        String installed = run("grep '=.' " + OWN_FILE).replaceAll("127(\\.0\\.0\\.\\d):" + port, "10$1:7911");
 
         assertThat(MarkdownPage.read(directory.resolve("docs/using/broker-plugin.md"))
                         .commands())
@@ -129,8 +129,8 @@ class SiteTest {
         assertThat(output).contains(run("cd mq/lib; ls tidemark*"));
         assertThat(settings())
                 .containsEntry("tidemarkMode", "full")
-                .containsKey("tidemarkStrict")
-                .doesNotContainKey("b");
+                .containsEntry("tidemarkServers", "127.0.0.1:" + port);
+        assertThat(conf).content().contains("tidemarkStrict=true");
         assertThat(run("ls mq/lib")).containsOnlyOnce("tidemark").doesNotContain("-0.1.jar");
     }
 
@@ -187,7 +187,7 @@ class SiteTest {
 
     @Test
     void scriptReportsNoSuccessForAWrongFileOrMode() {
-        assertThat(run("! " + INSTALL + " --undo")).contains("no settings of the plug-in");
+        assertThat(run("! " + INSTALL + " --undo")).contains("has no plug-in");
         assertThat(run("echo tidemarkMode=obsrve >>mq/conf/broker.conf; ! " + INSTALL))
                 .contains("obsrve, expected");
     }
@@ -261,11 +261,12 @@ class SiteTest {
     }
 
     @Test
-    void settingsNameRocketMqByItsLinkInAnyScript() throws IOException {
+    void settingsOutlastALinkToRocketMqInAnyScript() {
         run("link=$'\\xe6\\xb6\\x88 mq'; ln -s mq \"$link\"; " + INSTALL.replace(" mq ", " \"$link\" ")
                 + "; rm \"$link\"");
 
-        assertThat(settings().getProperty("tidemarkSecretKeyFile")).endsWith("/\u6d88 mq/conf/tidemark/secret");
+        assertThat(run("! java -jar mq/lib/tidemark-broker-*.jar mq/conf/broker.conf"))
+                .contains("OK       settings");
     }
 
     @Test
@@ -298,7 +299,7 @@ class SiteTest {
         assertThat(run("! " + INSTALL)).contains("invalid tidemarkStrict");
 
         Files.writeString(conf, "brokerName=eu-1\ntidemarkServers=a:1\ntidemarkmode=observe\n");
-        assertThat(run("! " + INSTALL)).contains("misspelt tidemarkMode");
+        assertThat(run("rm " + OWN_FILE + "; ! " + INSTALL)).contains("misspelt tidemarkMode");
 
         Files.writeString(conf, "\ufeffbrokerName=eu-1\n");
         assertThat(run("! " + INSTALL)).contains("byte order mark");
@@ -318,9 +319,10 @@ class SiteTest {
         return "find " + name + " -type f -printf '%p %i %s %T@\\n' | sort";
     }
 
+    /** Returns the settings in the plug-in's own file. */
     private Properties settings() throws IOException {
         Properties settings = new Properties();
-        settings.load(new StringReader(Files.readString(conf, ISO_8859_1)));
+        settings.load(new StringReader(run("cat " + OWN_FILE)));
         return settings;
     }
 
