@@ -23,6 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -167,7 +168,7 @@ public final class LagTracker {
         queues.subscribers().forEach((group, all) -> subscriptions.put(group, new Subscriptions(all)));
         Map<String, Map<Integer, ResetStatus>> resetRows = resets.get();
         Map<String, Set<String>> mixed = mixedFilters();
-        filterEvents.update(mixed, key -> rows.containsKey(key) ? rows.get(key).offsets() : new long[0]);
+        filterEvents.update(mixed, key -> rows.containsKey(key) ? rows.get(key).offsets() : offsets(key, live));
         List<TrackedRow> lagging = new ArrayList<>();
         List<TrackedRow> withoutLag = new ArrayList<>();
         boolean hasProxy = queues.hasProxy();
@@ -254,6 +255,15 @@ public final class LagTracker {
     }
 
     /** The broker filters by the last heartbeat's expression, and each consumer by its own, so neither loss leaves any lag. */
+    /** Returns the offsets of a row that no pass has seen yet, by queue id; -1 where it has none. */
+    private long[] offsets(String key, Map<String, ? extends Map<Integer, Long>> live) {
+        Map<Integer, Long> positions = live.get(key);
+        int readable = positions == null ? 0 : Math.min(queues.readable(RowNames.topic(key)), QueueReport.QUEUE_IDS);
+        return IntStream.range(0, readable)
+                .mapToLong(queueId -> Objects.requireNonNull(positions).getOrDefault(queueId, -1L))
+                .toArray();
+    }
+
     private Map<String, Set<String>> mixedFilters() {
         Map<String, Set<String>> mixed = new HashMap<>();
         subscriptions.forEach((group, ofGroup) -> {

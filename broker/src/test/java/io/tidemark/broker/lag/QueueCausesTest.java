@@ -28,13 +28,14 @@ class QueueCausesTest {
     private final Map<String, Map<Integer, Long>> table = new HashMap<>(Map.of(ROW, Map.of(0, 5L)));
     private final FakeQueues queues = new FakeQueues();
     private long seconds;
+    private final List<String> notes = new ArrayList<>();
     private final Map<String, Map<Integer, ResetStatus>> resets = new HashMap<>();
     private final LagTracker tracker = new LagTracker(
             () -> table,
             new ExactChanges(table),
             queues,
             () -> resets,
-            (kind, text) -> {},
+            (kind, text) -> notes.add(text),
             () -> seconds * 1_000_000_000,
             () -> 0);
 
@@ -188,6 +189,24 @@ class QueueCausesTest {
                 .containsExactly(Map.entry(ROW, List.of("A".repeat(252) + "...", "B")));
         queues.subscribers = List.of(push("a", "orders"), push("b", "orders"));
         assertThat(Objects.requireNonNull(after(5).details()).filters()).isEmpty();
+    }
+
+    /** As after the master's restart, no earlier pass has seen the row. */
+    @Test
+    void filtersThatDifferInTheFirstPassHaveDroppedNothingBeforeTheGroupsOffset() {
+        Subscriber first = new Subscriber("a", Subscriber.Style.PUSH, Map.of("orders", "A"), true);
+        queues.subscribers = List.of(first, new Subscriber("b", Subscriber.Style.PUSH, Map.of("orders", "B"), true));
+        after(5);
+        table.put(ROW, Map.of(0, 10L));
+        queues.subscribers = List.of(first);
+
+        after(20);
+
+        assertThat(notes)
+                .filteredOn(note -> note.contains("queues="))
+                .singleElement()
+                .asString()
+                .contains("queues=0:5-9 ");
     }
 
     @ParameterizedTest
