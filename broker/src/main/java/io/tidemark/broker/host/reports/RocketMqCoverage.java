@@ -150,7 +150,6 @@ public final class RocketMqCoverage implements UncoveredFinder {
                 "inSyncReplicas=" + Objects.toString(Symbol.ACKNOWLEDGING_REPLICAS.call(store), ""),
                 "timerWheelEnable=" + hasTimers,
                 "timerMessages=" + (hasTimers && log.queueEnd(TIMER_TOPIC, 0) > 0),
-                "useServerSideResetOffset=" + Symbol.SERVER_SIDE_RESETS.isTrue(controller.getBrokerConfig()),
                 "fileReservedTime=" + store.getFileReservedTime());
     }
 

@@ -1,7 +1,5 @@
 package io.tidemark.core.protocol.lag;
 
-import java.time.Duration;
-
 /** The health of a position. A group has the status of its worst position, unless it is failing. */
 public enum GroupStatus {
     /** Consumers keep up or catch up. If lag is unknown, an offset moved in the last minute. */
@@ -18,9 +16,6 @@ public enum GroupStatus {
     IDLE(0),
     /** At least a quarter of the messages that the group gets are retries. Only a group has this status, and no position. */
     FAILING(4);
-
-    /** A group that has been stopped for this long no longer needs attention. */
-    public static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
     private final int severity;
 
