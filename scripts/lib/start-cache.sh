@@ -74,7 +74,8 @@ use_start_cache() { # SCRIPTS MODULE JAVA-HOME
         (JAVA_HOME=$3 nice -n 19 "$1/start-cache" --background "$2" </dev/null >/dev/null 2>&1 &)
     elif is_cache_private; then
         # The JVM runs without an archive that does not suit its options. At a random address, it would have to rewrite all of it.
-        options+=(-XX:SharedArchiveFile="$cache_entry/classes.jsa" '-Xlog:cds*=off' -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
+        options+=(-XX:SharedArchiveFile="$cache_entry/classes.jsa" '-Xlog:cds*=off')
+        options+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
         (($(java_major "$3") < 25)) || options+=('-Xlog:aot*=off')
         if [[ $2 == server ]]; then options+=(-Djava.library.path="$cache_entry"); else options+=(-XX:+VerifySharedSpaces); fi
     fi

@@ -48,7 +48,8 @@ plan_without_java() {
     local broker=${name:-$brokers} chosen=$mode running
     [[ $broker =~ ^[%|a-zA-Z0-9_.-]+$ ]] || refuse 'without Java, this needs --name with the brokerName.' 2
     [[ -n $chosen ]] || chosen=$(grep -sxE 'tidemarkMode=(observe|full)' "$files/$broker.conf" | cut -d= -f2) || true
-    [[ -n $chosen ]] || ! compgen -G "$lib/tidemark-broker*.jar" >/dev/null || refuse "without Java, this needs --mode with the broker's mode." 2
+    [[ -n $chosen ]] || ! compgen -G "$lib/tidemark-broker*.jar" >/dev/null ||
+        refuse "without Java, this needs --mode with the broker's mode." 2
     printf '%s\n' "name=$broker" "mode=${chosen:-observe}" process= lacks_jar=1
     running=$(broker_processes | xargs -r stat -c %u 2>/dev/null | sort -u) || true
     if [[ -n $user ]]; then
