@@ -2,6 +2,7 @@ package io.tidemark.broker.lag;
 
 import io.tidemark.broker.sync.report.SkippedRanges;
 import io.tidemark.broker.sync.table.RowNames;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -24,14 +25,20 @@ final class FilterEvents {
     private final Map<String, Mixture> mixtures = new HashMap<>();
 
     private static final class Mixture {
-        /** The group's offsets before the filters differed, by queue id; -1 where it had none. */
-        final long[] from;
+        /** The group's offsets before the filters differed, by queue id; -1 until it begins to read a queue. */
+        long[] from = {};
 
         boolean isRecorded;
         int calmPasses;
 
-        Mixture(long[] from) {
-            this.from = from;
+        void addStarts(long[] offsets) {
+            long[] known = from;
+            from = new long[Math.max(known.length, offsets.length)];
+            Arrays.setAll(from, queueId -> at(known, queueId) >= 0 ? known[queueId] : at(offsets, queueId));
+        }
+
+        private static long at(long[] offsets, int queueId) {
+            return queueId < offsets.length ? offsets[queueId] : -1;
         }
     }
 
@@ -41,11 +48,14 @@ final class FilterEvents {
 
     /**
      * @param mixed the filters of the rows that have several now
-     * @param offsets returns a copy of a row's offsets in the previous pass
+     * @param offsets returns a row's offsets in the previous pass, or else where its group began
      */
     void update(Map<String, Set<String>> mixed, Function<String, long[]> offsets) {
-        mixed.keySet().forEach(row -> mixtures.computeIfAbsent(row, first -> new Mixture(offsets.apply(row))));
-        mixtures.forEach((row, mixture) -> mixture.calmPasses = mixed.containsKey(row) ? 0 : mixture.calmPasses + 1);
+        mixed.keySet().forEach(row -> mixtures.computeIfAbsent(row, first -> new Mixture()));
+        mixtures.forEach((row, mixture) -> {
+            mixture.addStarts(offsets.apply(row));
+            mixture.calmPasses = mixed.containsKey(row) ? 0 : mixture.calmPasses + 1;
+        });
         mixtures.entrySet().stream()
                 .filter(row -> !row.getValue().isRecorded && mixed.containsKey(row.getKey()))
                 .limit(ROWS_MAX)
@@ -70,8 +80,8 @@ final class FilterEvents {
         SkippedRanges ranges = new SkippedRanges(" cause=filters");
         long messages = 0;
         for (int queueId = 0; queueId < to.length; queueId++) {
-            long first = queueId < from.length ? Math.max(0, from[queueId]) : 0;
-            if (to[queueId] > first) {
+            long first = Mixture.at(from, queueId);
+            if (first >= 0 && to[queueId] > first) {
                 ranges.add(RowNames.group(row), RowNames.topic(row), queueId, first, to[queueId] - 1);
                 messages += to[queueId] - first;
             }

@@ -7,6 +7,7 @@ import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueReport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
@@ -23,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -168,7 +169,7 @@ public final class LagTracker {
         queues.subscribers().forEach((group, all) -> subscriptions.put(group, new Subscriptions(all)));
         Map<String, Map<Integer, ResetStatus>> resetRows = resets.get();
         Map<String, Set<String>> mixed = mixedFilters();
-        filterEvents.update(mixed, key -> rows.containsKey(key) ? rows.get(key).offsets() : offsets(key, live));
+        filterEvents.update(mixed, key -> offsets(key, live));
         List<TrackedRow> lagging = new ArrayList<>();
         List<TrackedRow> withoutLag = new ArrayList<>();
         boolean hasProxy = queues.hasProxy();
@@ -254,16 +255,27 @@ public final class LagTracker {
         hasAllRows = missing.isEmpty();
     }
 
-    /** The broker filters by the last heartbeat's expression, and each consumer by its own, so neither loss leaves any lag. */
-    /** Returns the offsets of a row that no pass has seen yet, by queue id; -1 where it has none. */
+    /** Returns a row's offsets in the last pass, by queue id. Without one, it is where the group began; -1 if it has not begun. */
     private long[] offsets(String key, Map<String, ? extends Map<Integer, Long>> live) {
+        TrackedRow row = rows.get(key);
         Map<Integer, Long> positions = live.get(key);
-        int readable = positions == null ? 0 : Math.min(queues.readable(RowNames.topic(key)), QueueReport.QUEUE_IDS);
-        return IntStream.range(0, readable)
-                .mapToLong(queueId -> Objects.requireNonNull(positions).getOrDefault(queueId, -1L))
-                .toArray();
+        long[] offsets = new long[Math.min(queues.readable(RowNames.topic(key)), QueueReport.QUEUE_IDS)];
+        Arrays.setAll(offsets, queueId -> {
+            long known = row == null ? -1 : row.offset(queueId);
+            QueuePulls pulled = pulls.find(key, queueId);
+            long firstPull = pulled == null ? -1 : pulled.lowestOffset();
+            long committed = positions == null ? -1 : positions.getOrDefault(queueId, -1L);
+            return known >= 0
+                    ? known
+                    : LongStream.of(firstPull, committed)
+                            .filter(at -> at >= 0)
+                            .min()
+                            .orElse(-1);
+        });
+        return offsets;
     }
 
+    /** The broker filters by the last heartbeat's expression, and each consumer by its own, so neither loss leaves any lag. */
     private Map<String, Set<String>> mixedFilters() {
         Map<String, Set<String>> mixed = new HashMap<>();
         subscriptions.forEach((group, ofGroup) -> {

@@ -24,6 +24,7 @@ final class QueuePulls {
     private final Deque<Boundary> boundaries = new ArrayDeque<>(2);
     private @Nullable Object connection;
     private long firstOffset = -1;
+    private long lowestOffset = -1;
     private long usedAt;
 
     /** The consumer got all messages before the offset by {@code latest}, and the others after {@code earliest}. */
@@ -55,6 +56,7 @@ final class QueuePulls {
             connection = from;
             firstOffset = offset;
         }
+        lowestOffset = lowestOffset < 0 ? offset : Math.min(lowestOffset, offset);
         trim(commit, now);
         if (isQueued) {
             add(new Boundary(offset, now, now), BATCH);
@@ -111,6 +113,11 @@ final class QueuePulls {
     /** Returns the offset of that connection's first recorded pull, or -1. */
     synchronized long firstOffset() {
         return firstOffset;
+    }
+
+    /** Returns the lowest offset of all recorded pulls, or -1. A new group began there. */
+    synchronized long lowestOffset() {
+        return lowestOffset;
     }
 
     synchronized long usedAt() {

@@ -169,11 +169,12 @@ final class TrackedRow {
         return idleIn != null && !idleIn.hasMoved() && !touched && !wasReset && proxyIsOpen == null;
     }
 
-    /** Makes the next pass observe this row. */
-    long[] offsets() {
-        return offsets.clone();
+    /** Returns a queue's offset as of the last pass, or -1. */
+    long offset(int queueId) {
+        return queueId < offsets.length ? offsets[queueId] : -1;
     }
 
+    /** Makes the next pass observe this row. */
     void wake() {
         idleIn = null;
     }

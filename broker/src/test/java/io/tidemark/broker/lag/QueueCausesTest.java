@@ -20,6 +20,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The causes that a broker reports, as the nodes decode them. Every queue ends at 10. */
 class QueueCausesTest {
@@ -207,6 +208,33 @@ class QueueCausesTest {
                 .singleElement()
                 .asString()
                 .contains("queues=0:5-9 ");
+    }
+
+    /** The group's first pull may come before or after the pass that finds the different filters. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void aNewGroupsFiltersHaveDroppedNothingBeforeItsFirstPull(int secondsUntilPull) {
+        table.clear();
+        after(5);
+        Subscriber first = new Subscriber("a", Subscriber.Style.PUSH, Map.of("orders", "A"), true);
+        queues.subscribers = List.of(first, new Subscriber("b", Subscriber.Style.PUSH, Map.of("orders", "B"), true));
+        if (secondsUntilPull > 0) {
+            after(secondsUntilPull);
+        }
+        tracker.pulled(ROW, 0, "a", 6, -1, true);
+        tracker.pulled(ROW, 0, "b", 8, -1, true);
+        table.put(ROW, Map.of(0, 8L));
+        after(5);
+        table.put(ROW, Map.of(0, 10L));
+        queues.subscribers = List.of(first);
+
+        after(20);
+
+        assertThat(notes)
+                .filteredOn(note -> note.contains("queues="))
+                .singleElement()
+                .asString()
+                .contains("queues=0:6-9 ");
     }
 
     @ParameterizedTest
