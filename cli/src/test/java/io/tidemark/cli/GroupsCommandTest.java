@@ -128,6 +128,17 @@ class GroupsCommandTest {
     }
 
     @Test
+    void cloneOfARunningGroupReportsTheStoredOffsets() {
+        node.beforeClone(() -> node.with("", "refunds", "billing", 0, 16));
+
+        CommandRun result = command("clone billing audit --topic refunds --execute --output json");
+
+        assertThat(node.offset("", "refunds", "audit", 0)).isEqualTo(16);
+        assertThat(result.out()).contains("\"to\":16,");
+        assertThat(result.err()).contains("refunds@audit queue 0 is at 16");
+    }
+
+    @Test
     void cloneOfAnUnknownGroupIsNotFound() {
         assertThat(command("clone nobody audit --execute").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(node.requests(RequestCode.CLONE_GROUP)).isZero();

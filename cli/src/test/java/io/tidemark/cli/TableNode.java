@@ -79,6 +79,7 @@ public final class TableNode implements AutoCloseable {
 
     private String objection = "";
     private Runnable beforeRead = () -> {};
+    private Runnable beforeClone = () -> {};
     private Runnable beforeStatus = () -> {};
     private volatile ExtFields statusFields = ExtFields.of(FieldName.VERSION, BuildVersion.CURRENT);
     private volatile List<String> warnings = List.of();
@@ -177,6 +178,10 @@ public final class TableNode implements AutoCloseable {
 
     synchronized void onCommit(Runnable event) {
         afterCommit = event;
+    }
+
+    synchronized void beforeClone(Runnable event) {
+        beforeClone = event;
     }
 
     /** Runs an event just before the response to a read of named positions, after {@code reads} other reads. */
@@ -484,6 +489,7 @@ public final class TableNode implements AutoCloseable {
     }
 
     private long cloneGroup(RemotingCommand request) {
+        beforeClone.run();
         CloneGroupRequestHeader header = CloneGroupRequestHeader.from(request.extFields());
         RowSelection chosen = new RowSelection(
                 header.topic(),

@@ -67,7 +67,9 @@ class UndoCommandTest {
                         "import at revisions 50 to 52 (2 batches)",
                         "by ops from 127.0.0.1. Its reason: bad\\u001b[2J",
                         "Moved since that change: 1 position (orders@billing queue 1)",
-                        "Add --execute");
+                        "This ends the replay of 265 messages",
+                        "Add --execute")
+                .doesNotContain("skips");
         assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
     }
 

@@ -21,6 +21,8 @@ import picocli.CommandLine.ParseResult;
 /** Prints a failure and its remedy to standard error, and chooses the exit code. */
 public final class FailureReport implements IExecutionExceptionHandler, IParameterExceptionHandler {
 
+    private static final String SLOW = " If the nodes are only slow, raise --answer-timeout.";
+
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) throws Exception {
         if (failure instanceof TidemarkException reported) {
@@ -66,10 +68,11 @@ public final class FailureReport implements IExecutionExceptionHandler, IParamet
         if (failure instanceof BusyException) {
             return "Nothing was changed. The node is overloaded; try again shortly.";
         } else if (failure instanceof UnavailableException) {
-            return "Nothing was changed. Check the nodes and the leader with 'tidemark cluster status', then try again.";
+            return "Nothing was changed. Check the nodes and the leader with 'tidemark cluster status', then try again."
+                    + SLOW;
         } else if (failure instanceof OutcomeUnknownException) {
             return "It may or may not have happened. Check with 'tidemark offsets get', 'offsets history', 'brokers list' or "
-                    + "'cluster status' before you retry.";
+                    + "'cluster status' before you retry." + SLOW;
         } else if (failure instanceof NoSpaceException) {
             return "Nothing was changed. Free disk space for the node's log, or raise positionsMax if the table is full.";
         } else if (failure instanceof NoPermissionException) {

@@ -1,5 +1,7 @@
 package io.tidemark.cli.group;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -16,12 +18,17 @@ import io.tidemark.cli.plan.ResetPickup;
 import io.tidemark.cli.plan.UndoAdvice;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.GroupClone;
+import io.tidemark.client.GroupPosition;
 import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.reset.PlannedMove;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -116,9 +123,26 @@ final class GroupsCloneCommand implements Callable<Integer> {
                 terminal.say("Set " + ChangePlan.count(response.changed(), "position") + " at revision "
                         + response.revision() + ".");
                 undo.print(response.revision());
+                reportStored(plan, client.describeGroup(destination).positions());
                 plans.result().awaited(ResetPickup.await(client, terminal, servers, brokers, replaced));
             }
         }
         return ExitCode.DONE;
+    }
+
+    /** The leader copies the offsets as they are when it applies the clone, so a running source has moved on since the plan. */
+    private void reportStored(ChangePlan plan, List<GroupPosition> positions) throws IOException {
+        Map<PositionKey, Long> stored = positions.stream().collect(toMap(GroupPosition::key, GroupPosition::offset));
+        List<PlannedMove> made = plan.moves().stream()
+                .map(move -> new PlannedMove(move.key(), move.from(), stored.get(move.key())))
+                .toList();
+        List<String> later = plan.moves().stream()
+                .filter(move -> stored.containsKey(move.key()) && !Objects.equals(move.to(), stored.get(move.key())))
+                .map(move -> ChangePlan.name(move.key()) + " is at " + stored.get(move.key()))
+                .toList();
+        if (!later.isEmpty()) {
+            plans.correct(terminal, made);
+            terminal.say("Consumers have moved on since the plan: " + Words.some(later) + ".");
+        }
     }
 }

@@ -104,7 +104,7 @@ public final class UndoCommand implements Callable<Integer> {
             QueueBounds bounds = new QueueBounds(client, terminal, brokers, plan);
             plans.show(
                     terminal,
-                    plan.within(bounds),
+                    plan.within(bounds).asUndo(),
                     plan.moves(),
                     List.of(
                             new PlanOptions.Column("written", undo::written),

@@ -21,11 +21,15 @@ public final class ChangePlan {
 
     private final ToLongFunction<PlannedMove> messages;
 
+    /** The verb for the messages that a move forward passes. */
+    private final String passes;
+
     private ChangePlan(List<PlannedMove> moves, long unchanged) {
-        this(moves, unchanged, move -> Objects.requireNonNullElse(move.difference(), 0L));
+        this(moves, unchanged, move -> Objects.requireNonNullElse(move.difference(), 0L), "skips");
     }
 
-    private ChangePlan(List<PlannedMove> moves, long unchanged, ToLongFunction<PlannedMove> messages) {
+    private ChangePlan(List<PlannedMove> moves, long unchanged, ToLongFunction<PlannedMove> messages, String passes) {
+        this.passes = passes;
         this.messages = messages;
         this.moves = List.copyOf(moves);
         this.unchanged = unchanged;
@@ -45,7 +49,12 @@ public final class ChangePlan {
 
     /** Returns the same plan, which counts only the messages that its queues have. */
     public ChangePlan within(QueueBounds bounds) {
-        return new ChangePlan(moves, unchanged, bounds::messages);
+        return new ChangePlan(moves, unchanged, bounds::messages, passes);
+    }
+
+    /** Returns the same plan for an undo, which moves a group forward only to where it has been before. */
+    public ChangePlan asUndo() {
+        return new ChangePlan(moves, unchanged, messages, "ends the replay of");
     }
 
     /** Returns the moves to execute. */
@@ -94,7 +103,7 @@ public final class ChangePlan {
         }
         List<String> parts = new ArrayList<>();
         if (skipped > 0) {
-            parts.add("skips " + count(skipped, "message"));
+            parts.add(passes + " " + count(skipped, "message"));
         }
         if (repeated > 0) {
             parts.add("repeats " + count(repeated, "message"));

@@ -81,6 +81,13 @@ public final class PlanOptions {
         show(terminal, plan, forPeople, List.of());
     }
 
+    /** Replaces the moves of a plan that is printed only when the command ends. */
+    public void correct(Terminal terminal, List<PlannedMove> moves) throws IOException {
+        if (execute && output.format() == OutputFormat.json) {
+            print(terminal, moves, List.of());
+        }
+    }
+
     /** An additional column of a plan, with the function that returns a move's cell. */
     public record Column(String name, Function<PlannedMove, @Nullable Object> cell) {}
 
