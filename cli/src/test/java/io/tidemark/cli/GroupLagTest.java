@@ -130,6 +130,7 @@ class GroupLagTest {
                 12.5,
                 250.0,
                 90_000L,
+                null,
                 null);
     }
 

@@ -59,6 +59,7 @@ class GroupSelectionTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

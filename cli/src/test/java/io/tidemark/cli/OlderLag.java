@@ -47,6 +47,7 @@ final class OlderLag {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

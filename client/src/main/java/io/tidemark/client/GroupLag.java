@@ -65,4 +65,7 @@ public sealed interface GroupLag permits Results.Group {
 
     /** Returns the share of retries among the messages that the group gets, if it is at least 25 %. */
     Optional<Integer> retriedPercent();
+
+    /** Returns whether the group is stopped, and has not moved for an hour. It then no longer needs attention. */
+    boolean isAbandoned();
 }

@@ -139,7 +139,8 @@ public final class Lag {
                 Optional.ofNullable(group.inPerSecond()),
                 Optional.ofNullable(group.outPerSecond()),
                 duration(group.catchUpMillis()),
-                Optional.ofNullable(group.retriedPercent()));
+                Optional.ofNullable(group.retriedPercent()),
+                Boolean.TRUE.equals(group.abandoned()));
     }
 
     private static PositionLag position(String group, GroupLagBody.Position at) {

@@ -86,7 +86,8 @@ final class Results {
             Optional<Double> inPerSecond,
             Optional<Double> outPerSecond,
             Optional<Duration> catchUpTime,
-            Optional<Integer> retriedPercent)
+            Optional<Integer> retriedPercent,
+            boolean isAbandoned)
             implements GroupLag {}
 
     record QueueLag(

@@ -12,8 +12,6 @@ import io.tidemark.client.GroupLag;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.lag.GroupStatus;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 record SiteStatus(ClusterView cluster, @Nullable SiteReport report, List<GroupLag> groups, List<Finding> findings) {
 
     private static final int GROUPS_MAX = 1_000;
-
-    /** A group that has been stopped for this long no longer needs attention. */
-    private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
     /**
      * Something that needs an operator.
@@ -91,12 +86,7 @@ record SiteStatus(ClusterView cluster, @Nullable SiteReport report, List<GroupLa
     }
 
     private static boolean needsAttention(GroupLag group) {
-        boolean isAbandoned = group.status() == GroupStatus.STOPPED
-                && group.summary()
-                        .lastMove()
-                        .orElse(Instant.MIN)
-                        .isBefore(Instant.now().minus(ABANDONED_AFTER));
-        return ShownStatus.of(group).severity() >= GroupStatus.LAGGING.severity() && !isAbandoned;
+        return ShownStatus.of(group).severity() >= GroupStatus.LAGGING.severity() && !group.isAbandoned();
     }
 
     private static Finding ofGroup(GroupLag group) {

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds up the rows of one group. Not thread-safe. */
 public final class GroupTally {
+    /** A group that has been stopped for this long would otherwise need attention for good. */
+    private static final long ABANDONED_MILLIS = 3_600_000;
+
     /** Orders groups by severity, then by their last known lag. */
     static final Comparator<GroupTally> WORST_FIRST = Comparator.<GroupTally>comparingInt(
                     tally -> -tally.standing().severity())
@@ -250,7 +253,8 @@ public final class GroupTally {
     }
 
     /** Returns the summary with a status that its reader knows. */
-    public GroupLagSummary summary(LagSeries series, GroupRates rates, UnaryOperator<GroupStatus> shown) {
+    public GroupLagSummary summary(
+            LagSeries series, GroupRates rates, UnaryOperator<GroupStatus> shown, long nowMillis) {
         return new GroupLagSummary(
                 group,
                 (int) rows.stream()
@@ -283,6 +287,7 @@ public final class GroupTally {
                 rates.isKnown() ? rates.inPerSecond() : null,
                 rates.isKnown() ? rates.outPerSecond() : null,
                 orNull(possible(rates).catchUpMillis()),
-                retriedPercent == 0 ? null : retriedPercent);
+                retriedPercent == 0 ? null : retriedPercent,
+                status == GroupStatus.STOPPED && nowMillis - movedMillis() >= ABANDONED_MILLIS ? true : null);
     }
 }

@@ -185,7 +185,7 @@ public final class NodeLag implements AutoCloseable {
         recent.add(wallMillis.getAsLong(), sampled.groups());
     }
 
-    private FrozenOffsets readTable() throws InterruptedException, ExecutionException, TimeoutException {
+    FrozenOffsets readTable() throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture<FrozenOffsets> read = new CompletableFuture<>();
         store.readAll(ReadConsistency.STALE, new TableListener() {
             @Override

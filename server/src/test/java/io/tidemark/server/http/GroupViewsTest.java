@@ -136,6 +136,7 @@ class GroupViewsTest extends PageInBrowser {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

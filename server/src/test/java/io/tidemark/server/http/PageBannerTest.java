@@ -50,7 +50,7 @@ class PageBannerTest extends PageInBrowser {
                 "/api/v1/report",
                 PageResponses.verdicts(PageResponses.verdict("a", "PROTECTED", "")),
                 "/api/v1/lag",
-                listing(group("old", STOPPED).put("movedMillis", 1).put("expired", 5))));
+                listing(group("old", STOPPED).put("abandoned", true).put("expired", 5))));
         show("");
         browser.awaitText("#overview-groups", "old");
         browser.awaitText("#headline", "Consumers' offsets are protected in a failover");

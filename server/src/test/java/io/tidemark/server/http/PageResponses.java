@@ -36,7 +36,7 @@ final class PageResponses {
         LagSeries series = new LagSeries(NOW, 10_000, List.of(10L, 1_200L));
         return JSON.valueToTree(new GroupLagSummary(
                 name, 1, 4, 1, NOW, NOW, status, 1_200L, 45_000L, 0, series, null, null, null, null, null, null, null,
-                null, null, null, null, null, null));
+                null, null, null, null, null, null, null));
     }
 
     /** Returns a position in the topic orders, at offset 4,711. */

@@ -1,13 +1,16 @@
 package io.tidemark.server.lag;
 
 import static io.tidemark.server.lag.PositionStanding.UNKNOWN;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.advice.spelling.GroupPattern;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagCause;
+import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueDetails.Read;
 import io.tidemark.core.protocol.lag.QueueReportBody;
@@ -17,9 +20,11 @@ import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.table.Claimant;
+import io.tidemark.table.FrozenOffsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +162,22 @@ class ReadingTest {
         commit("billing", 20);
         backlog = new Backlog(0, 20, true, false, 60_000, 0, 0, 0);
         assertThat(billing().reading().rates()).isEqualTo(new GroupRates(5, 1, UNKNOWN));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PAUSED, 3599999,", "PAUSED, 3600000, true", "GROUP_MISSING, 3600000,"})
+    void onlyAGroupThatHasBeenStoppedForAnHourIsAbandoned(LagCause cause, long idleMillis, @Nullable Boolean abandoned)
+            throws Exception {
+        causes.put(ROW, List.of(new QueueDetails.Cause(0, cause.code())));
+        sample();
+        FrozenOffsets table = lag.readTable();
+        GroupTally tally = requireNonNull(
+                TableTally.of(table, lag.view(), table::release).groups().get("billing"));
+
+        GroupLagSummary summary =
+                tally.summary(LagSeries.EMPTY, GroupRates.UNKNOWN, status -> status, tally.movedMillis() + idleMillis);
+
+        assertThat(summary.abandoned()).isEqualTo(abandoned);
     }
 
     @Test

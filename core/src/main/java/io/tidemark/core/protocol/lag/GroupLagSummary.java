@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param outPerSecond the rate at which the group has read in that time
  * @param catchUpMillis the time until no message is unread, at those rates; null if they are unknown or it never is
  * @param retriedPercent the share of retries among the messages that a failing group gets; null for any other group
+ * @param abandoned true if the group has been stopped for so long that it needs no attention; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record GroupLagSummary(
@@ -56,7 +57,8 @@ public record GroupLagSummary(
         @Nullable Double inPerSecond,
         @Nullable Double outPerSecond,
         @Nullable Long catchUpMillis,
-        @Nullable Integer retriedPercent) {
+        @Nullable Integer retriedPercent,
+        @Nullable Boolean abandoned) {
     public GroupLagSummary {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(status, "status");

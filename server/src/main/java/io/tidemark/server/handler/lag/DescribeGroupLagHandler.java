@@ -136,7 +136,7 @@ public final class DescribeGroupLagHandler implements RequestHandler {
             }
             view.addMissingRows(Map.of(tally.group(), tally), key -> true).forEach(this::addQueuesWithoutOffset);
             GroupLagBody body = new GroupLagBody(
-                    tally.summary(lag.series(tally.group()), lag.rates(tally.group()), page::shown),
+                    tally.summary(lag.series(tally.group()), lag.rates(tally.group()), page::shown, view.nowMillis()),
                     page.items().stream().map(this::toPosition).toList(),
                     page.statuses(),
                     page.next(),

@@ -99,8 +99,10 @@ public final class ListGroupLagHandler implements RequestHandler {
             } else {
                 scan(responder.table());
             }
+            long nowMillis = lag.view().nowMillis();
             List<GroupLagSummary> groups = page.items().stream()
-                    .map(tally -> tally.summary(lag.shortSeries(tally.group()), lag.rates(tally.group()), page::shown))
+                    .map(tally -> tally.summary(
+                            lag.shortSeries(tally.group()), lag.rates(tally.group()), page::shown, nowMillis))
                     .toList();
             long revision = sampled.map(TableTally::revision).orElse(responder.revision());
             page.respond(

@@ -11,9 +11,6 @@ import {judgeNodes} from "./nodes.js";
 import {noReport, URGENCIES} from "./protection.js";
 import {count, someOf} from "./words.js";
 
-/** A group that has been stopped for this long counts as abandoned. */
-const ABANDONED_MILLIS = 3_600_000;
-
 const INDEPENDENT = "Consumers do not depend on Tidemark while their brokers only observe.";
 
 /**
@@ -163,8 +160,7 @@ function linksToBrokers({fixes, skipped}) {
 
 /** Leaves out the groups that would keep the summary amber for good. The list of groups still has them. */
 function withoutAbandoned(listing) {
-    const isAbandoned = ({status, movedMillis}) => status === "STOPPED" && listing.timeMillis - movedMillis >= ABANDONED_MILLIS;
-    const groups = listing.groups.filter((group) => !isAbandoned(group));
+    const groups = listing.groups.filter(({abandoned}) => !abandoned);
     const stopped = Math.max(0, (listing.statuses.STOPPED ?? 0) - (listing.groups.length - groups.length));
     return {...listing, groups, cut: isCut(listing), statuses: {...listing.statuses, STOPPED: stopped}};
 }
