@@ -32,7 +32,7 @@
         </encoder>
     </appender>
 
-    <!-- The audit log, one JSON object per line (docs/reference/audit-log.md). Keeps the current file and up to 20 older
+    <!-- The audit log, one JSON object per line (docs/operating/monitoring.md). Keeps the current file and up to 20 older
          files of 10 MB. -->
     <appender name="AUDIT" class="ch.qos.logback.core.rolling.RollingFileAppender">
         <file>${LOGS}/audit.log</file>

@@ -1,6 +1,6 @@
 # Prometheus alerts for Tidemark. The nodes of a cluster must be the targets of one job whose name starts with "tidemark".
 # The labels job and namespace identify a cluster, so every rule keeps both. The label namespace may be absent.
-# docs/operating/alerts.md has a runbook for each alert, and docs/reference/metrics.md describes the metrics.
+# docs/operating/troubleshooting.md has a runbook for each alert, and docs/reference/metrics.md describes the metrics.
 # critical: requests are being rejected, or soon will be. warning: one more fault may cause that, or a group needs care.
 groups:
   # One group, because each rule reads the results of the rules above it.
@@ -88,7 +88,7 @@ groups:
         annotations:
           summary: '{{ $labels.job }} has no scrape targets'
           description: 'Prometheus finds none of its nodes. On Kubernetes, all pods are pending or deleted, or the ServiceMonitor does not apply.'
-          runbook: docs/operating/alerts.md#tidemarkclustermissing
+          runbook: docs/operating/troubleshooting.md#tidemarkclustermissing
 
       - alert: TidemarkNodeDown
         expr: tidemark:up == 0
@@ -98,7 +98,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} cannot be scraped'
           description: 'The cluster stays available while a majority of its nodes is running. Check the log of this node for why it exited, then start it.'
-          runbook: docs/operating/alerts.md#tidemarknodedown
+          runbook: docs/operating/troubleshooting.md#tidemarknodedown
 
       - alert: TidemarkNoLeader
         # A node that cannot be scraped counts as a non-leader. If it does lead, other nodes are ready and nothing fires.
@@ -111,7 +111,7 @@ groups:
         annotations:
           summary: '{{ $labels.job }} has no leader'
           description: 'Commits and linearizable reads fail. Check that a majority of the nodes is running and that they can reach each other on their Raft ports.'
-          runbook: docs/operating/alerts.md#tidemarknoleader
+          runbook: docs/operating/troubleshooting.md#tidemarknoleader
 
       - alert: TidemarkClusterSplit
         # A deposed leader is ready for a few seconds at most.
@@ -125,7 +125,7 @@ groups:
         annotations:
           summary: '{{ $labels.job }} is split into several clusters'
           description: 'Each takes commits, as after a restore on several hosts. Keep one cluster, empty the other nodes and add them to it.'
-          runbook: docs/operating/alerts.md#tidemarkclustersplit
+          runbook: docs/operating/troubleshooting.md#tidemarkclustersplit
 
       - alert: TidemarkNodeNotReady
         expr: >-
@@ -137,7 +137,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} is running but not ready'
           description: 'The node cannot serve linearizable reads. /health/ready gives the reason: the node is starting, partitioned or not a member.'
-          runbook: docs/operating/alerts.md#tidemarknodenotready
+          runbook: docs/operating/troubleshooting.md#tidemarknodenotready
 
       - alert: TidemarkTrouble
         expr: >-
@@ -149,7 +149,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} has active warnings'
           description: 'Run "tidemark cluster status" or open /api/v1/cluster to see them.'
-          runbook: docs/operating/alerts.md#tidemarktrouble
+          runbook: docs/operating/troubleshooting.md#tidemarktrouble
 
       - alert: TidemarkRefusesRequests
         # Subtracts rejections for per-client limits. Position limits count as no_space, and the others as busy.
@@ -168,7 +168,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} keeps rejecting requests: {{ $labels.reason }}'
           description: 'busy: the Raft log cannot keep up. unavailable: no leader or no majority. no_space: a disk or the table is full. outcome_unknown: the leader keeps changing. internal: see the node log.'
-          runbook: docs/operating/alerts.md#tidemarkrefusesrequests
+          runbook: docs/operating/troubleshooting.md#tidemarkrefusesrequests
 
       - alert: TidemarkCommitsSlow
         expr: >-
@@ -180,7 +180,7 @@ groups:
         annotations:
           summary: 'p99 commit latency on {{ $labels.instance }} is {{ if $value }}{{ $value | humanizeDuration }}{{ else }}high{{ end }}'
           description: 'Compare tidemark_log_write_seconds across the nodes. The usual cause is a slow disk on the leader or on a majority.'
-          runbook: docs/operating/alerts.md#tidemarkcommitsslow
+          runbook: docs/operating/troubleshooting.md#tidemarkcommitsslow
 
       - alert: TidemarkFollowerBehind
         expr: >-
@@ -192,7 +192,7 @@ groups:
         annotations:
           summary: '{{ $labels.follower }} is {{ if $value }}{{ $value | humanize }}{{ else }}many{{ end }} log entries behind'
           description: 'The follower is down, partitioned or too slow. Until it catches up, the cluster tolerates one failure fewer.'
-          runbook: docs/operating/alerts.md#tidemarkfollowerbehind
+          runbook: docs/operating/troubleshooting.md#tidemarkfollowerbehind
 
       - alert: TidemarkFollowerStalled
         expr: >-
@@ -204,7 +204,7 @@ groups:
         annotations:
           summary: 'Followers of {{ $labels.instance }} make no progress'
           description: 'The leader names them in "tidemark cluster status". Until they catch up, the cluster tolerates fewer failures.'
-          runbook: docs/operating/alerts.md#tidemarkfollowerstalled
+          runbook: docs/operating/troubleshooting.md#tidemarkfollowerstalled
 
       - alert: TidemarkTableFull
         expr: >-
@@ -216,7 +216,7 @@ groups:
         annotations:
           summary: 'The table of {{ $labels.instance }} is {{ if $value }}{{ $value | humanizePercentage }}{{ else }}almost{{ end }} full'
           description: 'At 100%, commits cannot create positions. Delete unused groups, or raise the heap or positionsMax on all nodes.'
-          runbook: docs/operating/alerts.md#tidemarktablefull
+          runbook: docs/operating/troubleshooting.md#tidemarktablefull
 
       - alert: TidemarkTablesDiffer
         # Hashes are comparable only at the same applied index, so this can fire only while the cluster is idle.
@@ -230,7 +230,7 @@ groups:
         annotations:
           summary: 'The nodes of {{ $labels.job }} have different offsets'
           description: 'The nodes have applied the same log entries, but their table hashes differ. "tidemark cluster status" shows which node differs.'
-          runbook: docs/operating/alerts.md#tidemarktablesdiffer
+          runbook: docs/operating/troubleshooting.md#tidemarktablesdiffer
 
       - alert: TidemarkLeaderChangesOften
         expr: >-
@@ -241,7 +241,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} saw {{ if $value }}{{ $value | humanize }}{{ else }}many{{ end }} leader changes in 15 minutes'
           description: 'Look for host pauses or packet loss. On slow or overcommitted machines, raise electionTimeoutMillis and electionJitterMillis.'
-          runbook: docs/operating/alerts.md#tidemarkleaderchangesoften
+          runbook: docs/operating/troubleshooting.md#tidemarkleaderchangesoften
 
       - alert: TidemarkSnapshotsOld
         expr: >-
@@ -253,7 +253,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} has written no snapshot for {{ if $value }}{{ $value | humanizeDuration }}{{ else }}a long time{{ end }}'
           description: 'The Raft log is growing and consumerOffset.json is out of date. "tidemark cluster status" gives the reason, usually a full disk.'
-          runbook: docs/operating/alerts.md#tidemarksnapshotsold
+          runbook: docs/operating/troubleshooting.md#tidemarksnapshotsold
 
       - alert: TidemarkBackupOld
         # A node forgets the time when it restarts, so Prometheus remembers it.
@@ -263,7 +263,7 @@ groups:
         annotations:
           summary: 'The last good backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old'
           description: 'The log of the unit tidemark-backup, or of the backup Job, gives the reason.'
-          runbook: docs/operating/alerts.md#tidemarkbackupold
+          runbook: docs/operating/troubleshooting.md#tidemarkbackupold
 
       - alert: TidemarkCertificateExpires
         # Prometheus cannot scrape a node whose certificate has expired, so it remembers the date.
@@ -273,7 +273,7 @@ groups:
         annotations:
           summary: 'A certificate of {{ $labels.instance }} has {{ $value | humanizeDuration }} left'
           description: 'In a site, run "bin/site site --renew", and install each node again.'
-          runbook: docs/operating/alerts.md#tidemarkcertificateexpires
+          runbook: docs/operating/troubleshooting.md#tidemarkcertificateexpires
 
       - alert: TidemarkLogDiskFull
         # The 4-hour forecast must hold for two consecutive half hours, so that one large file does not trigger it. The
@@ -291,7 +291,7 @@ groups:
         annotations:
           summary: 'The Raft log disk of {{ $labels.instance }} is almost full, or will be within 4 hours{{ if $value }}: {{ $value | humanize1024 }}B free{{ end }}'
           description: 'Below logFreeBytesMin, the node cannot lead. If no voter can, all commits are rejected. Free some disk space.'
-          runbook: docs/operating/alerts.md#tidemarklogdiskfull
+          runbook: docs/operating/troubleshooting.md#tidemarklogdiskfull
 
       - alert: TidemarkBrokerDetached
         # Only ready nodes count: a node that is cut off or has no leader sees no broker's writes.
@@ -305,7 +305,7 @@ groups:
         annotations:
           summary: 'Broker {{ $labels.broker }} is detached from {{ $labels.job }}'
           description: 'The broker is down or cannot write to Tidemark; its broker.log says why. If it is retired, run "tidemark brokers forget".'
-          runbook: docs/operating/alerts.md#tidemarkbrokerdetached
+          runbook: docs/operating/troubleshooting.md#tidemarkbrokerdetached
 
       - alert: TidemarkBrokerUnprotected
         # The cause is no label, so that a changing cause does not restart the wait. The wait covers a planned restart.
@@ -325,7 +325,7 @@ groups:
         annotations:
           summary: 'The next failover of broker {{ $labels.broker }} may not be protected by {{ $labels.job }}'
           description: '"tidemark brokers check" names the member, the cause and the remedy.'
-          runbook: docs/operating/alerts.md#tidemarkbrokerunprotected
+          runbook: docs/operating/troubleshooting.md#tidemarkbrokerunprotected
 
       - alert: TidemarkBrokerPositionsRejected
         expr: >-
@@ -338,7 +338,7 @@ groups:
         annotations:
           summary: '{{ $labels.job }} rejects {{ if $value }}{{ $value | humanize }}{{ else }}some{{ end }} of the positions of broker {{ $labels.broker }}'
           description: 'Only the broker stores those positions. Its broker.log names them and gives the reason.'
-          runbook: docs/operating/alerts.md#tidemarkbrokerpositionsrejected
+          runbook: docs/operating/troubleshooting.md#tidemarkbrokerpositionsrejected
 
       - alert: TidemarkBrokerNotice
         # The plug-in repeats the notice of a lasting condition every 10 minutes, so the alert lasts too.
@@ -351,7 +351,7 @@ groups:
         annotations:
           summary: 'Broker {{ $labels.broker }} reports {{ $labels.kind }} to {{ $labels.job }}'
           description: '"tidemark brokers list" shows the notice, with its cause and remedy.'
-          runbook: docs/operating/alerts.md#tidemarkbrokernotice
+          runbook: docs/operating/troubleshooting.md#tidemarkbrokernotice
 
       - alert: TidemarkGroupStalled
         expr: >-
@@ -364,7 +364,7 @@ groups:
         annotations:
           summary: 'Group {{ $labels.group }} is stalled in {{ $labels.job }}'
           description: 'Its consumers are running or hidden by a proxy, but leave messages unread. "tidemark groups describe GROUP --status stalled" names the queue and any known cause.'
-          runbook: docs/operating/alerts.md#tidemarkgroupstalled
+          runbook: docs/operating/troubleshooting.md#tidemarkgroupstalled
 
       - alert: TidemarkGroupStopped
         # A group whose consumers keep crashing alternates between both statuses.
@@ -379,7 +379,7 @@ groups:
         annotations:
           summary: 'Group {{ $labels.group }} has lag and no consumers in {{ $labels.job }}'
           description: 'Start its consumers. If the group or one of its topics is retired, delete those offsets.'
-          runbook: docs/operating/alerts.md#tidemarkgroupstopped
+          runbook: docs/operating/troubleshooting.md#tidemarkgroupstopped
 
       - alert: TidemarkGroupFailing
         expr: >-
@@ -392,7 +392,7 @@ groups:
         annotations:
           summary: 'Group {{ $labels.group }} fails many of its messages in {{ $labels.job }}'
           description: 'At least a quarter of the messages that it gets are retries. Check the logs of its consumers.'
-          runbook: docs/operating/alerts.md#tidemarkgroupfailing
+          runbook: docs/operating/troubleshooting.md#tidemarkgroupfailing
 
       - alert: TidemarkBrokerSkippedMessages
         expr: >-
@@ -404,7 +404,7 @@ groups:
         annotations:
           summary: 'Groups have skipped messages on broker {{ $labels.broker }} in {{ $labels.job }}'
           description: '"tidemark redeliver" plans their delivery. The broker deletes them after its fileReservedTime.'
-          runbook: docs/operating/alerts.md#tidemarkbrokerskippedmessages
+          runbook: docs/operating/troubleshooting.md#tidemarkbrokerskippedmessages
 
       - alert: TidemarkGroupDeadLetters
         # The rate is the mean of the last five minutes, so a single dead letter fires the alert.
@@ -418,7 +418,7 @@ groups:
         annotations:
           summary: 'Group {{ $labels.group }} sends {{ if $value }}{{ $value | humanize }} messages a minute{{ else }}messages{{ end }} to its dead-letter queue in {{ $labels.job }}'
           description: 'Its consumers have failed every attempt at these messages, and will not receive them again. Check the logs of the consumers.'
-          runbook: docs/operating/alerts.md#tidemarkgroupdeadletters
+          runbook: docs/operating/troubleshooting.md#tidemarkgroupdeadletters
 
       - alert: TidemarkGroupFarBehind
         # 24 hours. Keep this well below the brokers' fileReservedTime, which is 72 hours by default.
@@ -432,7 +432,7 @@ groups:
         annotations:
           summary: 'Group {{ $labels.group }} is {{ if $value }}{{ $value | humanizeDuration }}{{ else }}far{{ end }} behind in {{ $labels.job }}'
           description: 'The broker deletes messages after fileReservedTime (72 hours by default), even if they are unread. Start or add consumers, or keep messages longer.'
-          runbook: docs/operating/alerts.md#tidemarkgroupfarbehind
+          runbook: docs/operating/troubleshooting.md#tidemarkgroupfarbehind
 
       - alert: TidemarkGroupMessagesExpired
         expr: >-
@@ -445,7 +445,7 @@ groups:
         annotations:
           summary: '{{ if $value }}{{ $value | humanize }} messages{{ else }}Messages{{ end }} expired before group {{ $labels.group }} read them in {{ $labels.job }}'
           description: 'The broker has deleted them. "tidemark groups describe GROUP" names the queues. If the messages are needed, producers must send them again.'
-          runbook: docs/operating/alerts.md#tidemarkgroupmessagesexpired
+          runbook: docs/operating/troubleshooting.md#tidemarkgroupmessagesexpired
 
       - alert: TidemarkGroupOverLagLimit
         # The limits come from the nodes' setting groupLagLimits.
@@ -460,7 +460,7 @@ groups:
         annotations:
           summary: 'Group {{ $labels.group }} is over its lag limit in {{ $labels.job }}'
           description: '"tidemark groups describe GROUP" shows the lag, and whether the group catches up.'
-          runbook: docs/operating/alerts.md#tidemarkgroupoverlaglimit
+          runbook: docs/operating/troubleshooting.md#tidemarkgroupoverlaglimit
 
       - alert: TidemarkGroupResetLost
         expr: >-
@@ -473,7 +473,7 @@ groups:
         annotations:
           summary: 'Group {{ $labels.group }} has ignored a reset in {{ $labels.job }}'
           description: 'Stop its consumers, and reset it again.'
-          runbook: docs/operating/alerts.md#tidemarkgroupresetlost
+          runbook: docs/operating/troubleshooting.md#tidemarkgroupresetlost
 
       - alert: TidemarkRunningGroupsOmitted
         expr: >-
@@ -485,4 +485,4 @@ groups:
         annotations:
           summary: 'Running groups have no metrics in {{ $labels.job }}'
           description: 'They cannot raise alerts. Raise groupMetricsMax, or leave other groups out with groupMetricsExclude.'
-          runbook: docs/operating/alerts.md#tidemarkrunninggroupsomitted
+          runbook: docs/operating/troubleshooting.md#tidemarkrunninggroupsomitted

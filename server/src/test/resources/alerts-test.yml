@@ -27,7 +27,7 @@ tests:
             exp_annotations:
               summary: 'n1 cannot be scraped'
               description: 'The cluster stays available while a majority of its nodes is running. Check the log of this node for why it exited, then start it.'
-              runbook: docs/operating/alerts.md#tidemarknodedown
+              runbook: docs/operating/troubleshooting.md#tidemarknodedown
       - alertname: TidemarkNoLeader
         eval_time: 90s
         exp_alerts: []
@@ -47,7 +47,7 @@ tests:
             exp_annotations:
               summary: 'tidemark has no leader'
               description: 'Commits and linearizable reads fail. Check that a majority of the nodes is running and that they can reach each other on their Raft ports.'
-              runbook: docs/operating/alerts.md#tidemarknoleader
+              runbook: docs/operating/troubleshooting.md#tidemarknoleader
       - alertname: TidemarkNodeNotReady
         eval_time: 60s
         exp_alerts: []
@@ -83,7 +83,7 @@ tests:
             exp_annotations:
               summary: 'The Raft log disk of n2 is almost full, or will be within 4 hours: 4.657GiB free'
               description: 'Below logFreeBytesMin, the node cannot lead. If no voter can, all commits are rejected. Free some disk space.'
-              runbook: docs/operating/alerts.md#tidemarklogdiskfull
+              runbook: docs/operating/troubleshooting.md#tidemarklogdiskfull
 
   - name: all nodes are down
     interval: 15s
@@ -107,7 +107,7 @@ tests:
             exp_annotations:
               summary: 'tidemark has no leader'
               description: 'Commits and linearizable reads fail. Check that a majority of the nodes is running and that they can reach each other on their Raft ports.'
-              runbook: docs/operating/alerts.md#tidemarknoleader
+              runbook: docs/operating/troubleshooting.md#tidemarknoleader
 
   - name: one client is beyond its limit, and then the log is too slow
     interval: 15s
@@ -131,7 +131,7 @@ tests:
             exp_annotations:
               summary: 'n1 keeps rejecting requests: busy'
               description: 'busy: the Raft log cannot keep up. unavailable: no leader or no majority. no_space: a disk or the table is full. outcome_unknown: the leader keeps changing. internal: see the node log.'
-              runbook: docs/operating/alerts.md#tidemarkrefusesrequests
+              runbook: docs/operating/troubleshooting.md#tidemarkrefusesrequests
 
   - name: one account has as many positions as it may, and then the table has
     interval: 15s
@@ -155,7 +155,7 @@ tests:
             exp_annotations:
               summary: 'n1 keeps rejecting requests: no_space'
               description: 'busy: the Raft log cannot keep up. unavailable: no leader or no majority. no_space: a disk or the table is full. outcome_unknown: the leader keeps changing. internal: see the node log.'
-              runbook: docs/operating/alerts.md#tidemarkrefusesrequests
+              runbook: docs/operating/troubleshooting.md#tidemarkrefusesrequests
 
   - name: a table is another one while nothing is committed
     interval: 15s
@@ -179,7 +179,7 @@ tests:
             exp_annotations:
               summary: 'The nodes of tidemark have different offsets'
               description: 'The nodes have applied the same log entries, but their table hashes differ. "tidemark cluster status" shows which node differs.'
-              runbook: docs/operating/alerts.md#tidemarktablesdiffer
+              runbook: docs/operating/troubleshooting.md#tidemarktablesdiffer
 
   - name: a detached broker fires one alert until it is forgotten, and a short restart fires none
     interval: 15s
@@ -207,7 +207,7 @@ tests:
             exp_annotations:
               summary: 'Broker broker-a is detached from tidemark'
               description: 'The broker is down or cannot write to Tidemark; its broker.log says why. If it is retired, run "tidemark brokers forget".'
-              runbook: docs/operating/alerts.md#tidemarkbrokerdetached
+              runbook: docs/operating/troubleshooting.md#tidemarkbrokerdetached
       - alertname: TidemarkBrokerDetached
         eval_time: 3m
         exp_alerts: []
@@ -257,7 +257,7 @@ tests:
             exp_annotations:
               summary: 'tidemark rejects 3 of the positions of broker broker-a'
               description: 'Only the broker stores those positions. Its broker.log names them and gives the reason.'
-              runbook: docs/operating/alerts.md#tidemarkbrokerpositionsrejected
+              runbook: docs/operating/troubleshooting.md#tidemarkbrokerpositionsrejected
 
   - name: a mistake on a slave fires until it is corrected; a planned restart, an observing site and old jars do not
     interval: 1m
@@ -303,12 +303,12 @@ tests:
             exp_annotations:
               summary: 'The next failover of broker observing-slave may not be protected by tidemark'
               description: '"tidemark brokers check" names the member, the cause and the remedy.'
-              runbook: docs/operating/alerts.md#tidemarkbrokerunprotected
+              runbook: docs/operating/troubleshooting.md#tidemarkbrokerunprotected
           - exp_labels: {severity: warning, job: tidemark, broker: silent-slave}
             exp_annotations:
               summary: 'The next failover of broker silent-slave may not be protected by tidemark'
               description: '"tidemark brokers check" names the member, the cause and the remedy.'
-              runbook: docs/operating/alerts.md#tidemarkbrokerunprotected
+              runbook: docs/operating/troubleshooting.md#tidemarkbrokerunprotected
       - alertname: TidemarkBrokerUnprotected
         eval_time: 14m
         exp_alerts: []
@@ -338,7 +338,7 @@ tests:
             exp_annotations:
               summary: 'The next failover of broker invalid-mode may not be protected by tidemark'
               description: '"tidemark brokers check" names the member, the cause and the remedy.'
-              runbook: docs/operating/alerts.md#tidemarkbrokerunprotected
+              runbook: docs/operating/troubleshooting.md#tidemarkbrokerunprotected
 
   - name: a notice fires for an hour, and the notice of a node that is cut off does not fire
     interval: 1m
@@ -362,7 +362,7 @@ tests:
             exp_annotations:
               summary: 'Broker broker-a reports other-log to tidemark'
               description: '"tidemark brokers list" shows the notice, with its cause and remedy.'
-              runbook: docs/operating/alerts.md#tidemarkbrokernotice
+              runbook: docs/operating/troubleshooting.md#tidemarkbrokernotice
       - alertname: TidemarkBrokerNotice
         eval_time: 61m
         exp_alerts:
@@ -370,7 +370,7 @@ tests:
             exp_annotations:
               summary: 'Broker broker-a reports other-log to tidemark'
               description: '"tidemark brokers list" shows the notice, with its cause and remedy.'
-              runbook: docs/operating/alerts.md#tidemarkbrokernotice
+              runbook: docs/operating/troubleshooting.md#tidemarkbrokernotice
       - alertname: TidemarkBrokerNotice
         eval_time: 62m
         exp_alerts: []
@@ -407,7 +407,7 @@ tests:
             exp_annotations:
               summary: 'Group billing is stalled in tidemark'
               description: 'Its consumers are running or hidden by a proxy, but leave messages unread. "tidemark groups describe GROUP --status stalled" names the queue and any known cause.'
-              runbook: docs/operating/alerts.md#tidemarkgroupstalled
+              runbook: docs/operating/troubleshooting.md#tidemarkgroupstalled
       - alertname: TidemarkGroupStalled
         eval_time: 6m
         exp_alerts: []
@@ -421,7 +421,7 @@ tests:
             exp_annotations:
               summary: 'Group archive has lag and no consumers in tidemark'
               description: 'Start its consumers. If the group or one of its topics is retired, delete those offsets.'
-              runbook: docs/operating/alerts.md#tidemarkgroupstopped
+              runbook: docs/operating/troubleshooting.md#tidemarkgroupstopped
 
   - name: a group whose consumers keep crashing fires the alert for a stopped group, and one that only stalls does not
     interval: 1m
@@ -442,7 +442,7 @@ tests:
             exp_annotations:
               summary: 'Group billing has lag and no consumers in tidemark'
               description: 'Start its consumers. If the group or one of its topics is retired, delete those offsets.'
-              runbook: docs/operating/alerts.md#tidemarkgroupstopped
+              runbook: docs/operating/troubleshooting.md#tidemarkgroupstopped
 
   - name: a follower makes no progress
     interval: 15s
@@ -460,7 +460,7 @@ tests:
             exp_annotations:
               summary: 'Followers of n1 make no progress'
               description: 'The leader names them in "tidemark cluster status". Until they catch up, the cluster tolerates fewer failures.'
-              runbook: docs/operating/alerts.md#tidemarkfollowerstalled
+              runbook: docs/operating/troubleshooting.md#tidemarkfollowerstalled
 
   - name: a group fails its messages, one is a day behind and one has lost messages; a quiet group fires nothing
     interval: 1m
@@ -491,7 +491,7 @@ tests:
             exp_annotations:
               summary: 'Group billing fails many of its messages in tidemark'
               description: 'At least a quarter of the messages that it gets are retries. Check the logs of its consumers.'
-              runbook: docs/operating/alerts.md#tidemarkgroupfailing
+              runbook: docs/operating/troubleshooting.md#tidemarkgroupfailing
       - alertname: TidemarkBrokerSkippedMessages
         eval_time: 6m
         exp_alerts:
@@ -499,7 +499,7 @@ tests:
             exp_annotations:
               summary: 'Groups have skipped messages on broker a in tidemark'
               description: '"tidemark redeliver" plans their delivery. The broker deletes them after its fileReservedTime.'
-              runbook: docs/operating/alerts.md#tidemarkbrokerskippedmessages
+              runbook: docs/operating/troubleshooting.md#tidemarkbrokerskippedmessages
       - alertname: TidemarkGroupDeadLetters
         eval_time: 6m
         exp_alerts:
@@ -507,7 +507,7 @@ tests:
             exp_annotations:
               summary: 'Group billing sends 120 messages a minute to its dead-letter queue in tidemark'
               description: 'Its consumers have failed every attempt at these messages, and will not receive them again. Check the logs of the consumers.'
-              runbook: docs/operating/alerts.md#tidemarkgroupdeadletters
+              runbook: docs/operating/troubleshooting.md#tidemarkgroupdeadletters
       - alertname: TidemarkGroupFarBehind
         eval_time: 6m
         exp_alerts:
@@ -515,7 +515,7 @@ tests:
             exp_annotations:
               summary: 'Group archive is 1d 1h 0m 0s behind in tidemark'
               description: 'The broker deletes messages after fileReservedTime (72 hours by default), even if they are unread. Start or add consumers, or keep messages longer.'
-              runbook: docs/operating/alerts.md#tidemarkgroupfarbehind
+              runbook: docs/operating/troubleshooting.md#tidemarkgroupfarbehind
       - alertname: TidemarkGroupMessagesExpired
         eval_time: 6m
         exp_alerts:
@@ -523,7 +523,7 @@ tests:
             exp_annotations:
               summary: '500 messages expired before group audit read them in tidemark'
               description: 'The broker has deleted them. "tidemark groups describe GROUP" names the queues. If the messages are needed, producers must send them again.'
-              runbook: docs/operating/alerts.md#tidemarkgroupmessagesexpired
+              runbook: docs/operating/troubleshooting.md#tidemarkgroupmessagesexpired
 
   - name: each group has its own lag limit
     interval: 1m
@@ -570,7 +570,7 @@ tests:
             exp_annotations:
               summary: 'The table of n1 is almost full'
               description: 'At 100%, commits cannot create positions. Delete unused groups, or raise the heap or positionsMax on all nodes.'
-              runbook: docs/operating/alerts.md#tidemarktablefull
+              runbook: docs/operating/troubleshooting.md#tidemarktablefull
 
   - name: a backup was restored on two hosts
     interval: 15s
@@ -587,4 +587,4 @@ tests:
             exp_annotations:
               summary: 'tidemark is split into several clusters'
               description: 'Each takes commits, as after a restore on several hosts. Keep one cluster, empty the other nodes and add them to it.'
-              runbook: docs/operating/alerts.md#tidemarkclustersplit
+              runbook: docs/operating/troubleshooting.md#tidemarkclustersplit

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * A broker's note, or the reason of its event: {@code kind: sentence (key=value ...)}. This is the only parser of those texts, which
- * docs/internals/verdict-protocol.md describes.
+ * the server's {@code TakeoverNote} describes.
  *
  * @param kind "" if the text names none
  */

@@ -40,13 +40,36 @@ public record Skip(
 
     /** Most urgent first. */
     public enum State {
+        /**
+         * The group has never received the skipped messages.
+         *
+         * <p>Deliver the messages. See "Deliver skipped messages".
+         */
         OPEN,
-        /** They were sent to the group's retry topic. */
+        /**
+         * {@code tidemark redeliver} has sent the messages to the group's retry topic.
+         *
+         * <p>Nothing.
+         */
         DELIVERED,
+        /**
+         * An operator has ended the finding without a delivery. The history has the reason.
+         *
+         * <p>Nothing.
+         */
         DISMISSED,
-        /** The group has been reset to the messages since. */
+        /**
+         * After the skip, the group was reset to the first skipped offset, or to an earlier offset.
+         *
+         * <p>Check that the consumers have received the skipped messages. An observing broker can lose a reset when it fails. If the
+         * broker fails before the consumers have received the messages, reset the group again.
+         */
         REPLAYED,
-        /** The messages are older than the broker's {@code fileReservedTime}. */
+        /**
+         * The messages were skipped longer ago than the broker's {@code fileReservedTime}, so the broker may have deleted them.
+         *
+         * <p>If you need the messages, producers must send them again.
+         */
         EXPIRED
     }
 

@@ -48,7 +48,7 @@ import picocli.CommandLine.Command;
             "4:outcome unknown: it may or may not have happened",
             "5:no such position, group, broker, bookmark or change"
         })
-final class TidemarkCommand {
+public final class TidemarkCommand {
 
     /** The output of {@code --version}. */
     static final class Version implements CommandLine.IVersionProvider {
@@ -86,7 +86,7 @@ final class TidemarkCommand {
      * Creates the command line, ready to execute these arguments. If they name a subcommand, the others are left out,
      * because reading the annotations of all commands takes longer than most commands do.
      */
-    static CommandLine commandLine(Terminal terminal, String... arguments) {
+    public static CommandLine commandLine(Terminal terminal, String... arguments) {
         List<String> words = List.of(arguments);
         boolean isOne = !words.isEmpty()
                 && NAMES.contains(words.get(0))

@@ -171,7 +171,7 @@ public final class Operation {
     }
 
     /**
-     * Records an event of a broker in the history, as docs/internals/verdict-protocol.md describes.
+     * Records an event of a broker in the history. docs/reference/codes.md lists the kinds.
      *
      * @return its revision
      */

@@ -503,7 +503,7 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
-     * Returns the verdicts with the node's report on them, as the JSON of docs/internals/verdict-protocol.md in UTF-8.
+     * Returns the verdicts with the node's report on them, as the JSON of /report in docs/reference/http.md in UTF-8.
      */
     public byte[] reportOnBrokers(boolean withFailovers) throws TidemarkException {
         Request request = Request.read(

@@ -10,13 +10,29 @@ package io.tidemark.history;
 public record HistoryStatus(State state, long bytes, long knownSinceMillis, int gaps) {
 
     public enum State {
-        /** History is turned off. */
+        /**
+         * The history is turned off.
+         *
+         * <p>To get a history, set the node's {@code historyRetentionHours} above 0.
+         */
         OFF,
-        /** The store is not open: the node is starting, or the store has failed or lacks disk space. */
+        /**
+         * The node records no history for now, because it is starting, had an error in its history, or lacks disk space.
+         *
+         * <p>If the state persists, run {@code tidemark cluster status}, and do what the node's warning says.
+         */
         UNAVAILABLE,
-        /** The node records history, and is copying missing history from other nodes or from a backup. */
+        /**
+         * The node records new changes, and is still copying the older history from other nodes or from a backup.
+         *
+         * <p>Wait.
+         */
         FILLING,
-        /** The node records history. */
+        /**
+         * The node records the history.
+         *
+         * <p>Nothing.
+         */
         RECORDING
     }
 }

@@ -26,9 +26,30 @@ public record StoreStatus(
 
     /** A node's current Raft role. */
     public enum Role {
+        /**
+         * The node puts all writes in order, and sends them to the other nodes. A cluster has one leader.
+         *
+         * <p>Nothing.
+         */
         LEADER,
+        /**
+         * The node copies the leader's writes, and votes in elections.
+         *
+         * <p>Nothing, as long as another node is {@code LEADER} and this node has no warning.
+         */
         FOLLOWER,
+        /**
+         * The node is a new member that copies the leader's writes, but does not vote or count towards the majority.
+         *
+         * <p>Once the node has caught up with the leader, let it vote with {@code tidemark member promote NODE --execute}.
+         */
         LEARNER,
+        /**
+         * The node knows of no leader. The node is starting, is waiting for the other nodes, or is taking part in an election.
+         *
+         * <p>If the node stays {@code CANDIDATE}, read its warning in the column {@code trouble}. If no node is {@code LEADER}, follow
+         * "TidemarkNoLeader".
+         */
         CANDIDATE
     }
 

@@ -48,7 +48,7 @@ class ClientReleasesTest {
 
     @Test
     void theManualListsTheseReleases() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/reference/rocketmq-releases.md")))
+        assertThat(Files.readString(Path.of("../docs/using/rocketmq-consumers.md")))
                 .containsIgnoringWhitespaces("clients: " + String.join(", ", releases()) + ".");
     }
 }

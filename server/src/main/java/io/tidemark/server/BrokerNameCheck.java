@@ -95,7 +95,7 @@ final class BrokerNameCheck {
         if (positions > 0) {
             throw new SettingsException(List.of("brokerName=" + brokerName + ", but positions=" + positions
                     + " are already stored under that name and would become unreachable. Restore the"
-                    + " previous setting, or move them first: docs/using/migration.md, \"Change brokerName\""));
+                    + " previous setting, or move them first: docs/using/import-and-export.md, \"Change brokerName\""));
         }
         return true;
     }

@@ -4,8 +4,7 @@ import io.tidemark.core.offset.FormatLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of which process may write a broker's positions as that broker's master. See
- * {@code docs/internals/broker-protocol.md}.
+ * The record of which process may write a broker's positions as that broker's master.
  *
  * @param broker the broker's name in the table; "" for the default broker
  * @param token the revision of the entry that created the claim
@@ -31,6 +30,32 @@ public record Claim(
         String lineage,
         @Nullable StoredNotice notice,
         boolean observing) {
+    /*
+     * DESCRIBE_CLAIM returns these fields:
+     * - token: the revision of the entry that created the claim; 0 if the broker has no claim, and all other fields are then absent
+     * - epoch: RocketMQ's master epoch or DLedger term; 0 if the broker has neither. It never falls; see Claimant
+     * - owner: the claimant's address, 1 to 255 printable ASCII characters
+     * - session: a number above 0 that the claimant chose at random for this claim
+     * - acting: true if the claimant is a slave acting as master; otherwise absent
+     * - sequence: the sequence number of the last write under this token; 0 before the first
+     * - idleMillis: time since the claim or its last write: the nodes' time minus the entry's time, at least 0
+     * - mark: the last mark written, which dates the positions; 0 before the first
+     * - markEpoch: the epoch of the claim that wrote mark
+     * - logPosition: the position in the broker's commit log up to which the stored offsets depend on that log
+     * - skipped: the number of the broker's positions that Tidemark rejected, as last reported with a mark
+     * - lineage: the lineage of the stored positions; absent if there is none
+     * - observing: true if the broker is observing; otherwise absent
+     *
+     * CLAIM_BROKER is a compare-and-set. It is fenced unless previousToken is the current token and epoch is at least the current epoch.
+     * If session is already the claim's session, the request succeeds and changes nothing, so it can be resent after outcome unknown. The
+     * claimant reads its token with DESCRIBE_CLAIM. A new claim inherits mark, markEpoch, logPosition, skipped, lineage, observing, the
+     * notice and the unseen changes.
+     *
+     * FORGET_BROKER removes a claim with its notice and unseen changes. changed is 1 if there was a claim. It keeps the positions, and
+     * therefore their lineage for the next claim, unless the table has more than 5,000 claims. For a broker that has neither a claim nor
+     * positions, it drops that lineage. While it is kept, DESCRIBE_CLAIM has forgotten=true, so that an observer does not take the
+     * positions for an import.
+     */
 
     /** Maximum length of {@link #lineage}, in characters. */
     public static final int LINEAGE_LENGTH_MAX = 1_024;

@@ -10,6 +10,17 @@ import java.util.stream.Stream;
 
 /** Matches the clients that a node rejects with the replicas of one broker that do not report. */
 record RejectedReplicas(String broker, List<Heard> reports, List<RejectedClient> rejections) {
+    /*
+     * Each node remembers up to 1,024 clients whose TLS handshakes, NODE_STATUS, DESCRIBE_CLAIM or REPORT_MEMBER it has rejected for at
+     * least 2 s, until 7 s after the last attempt. Nodes do not relay these, because a rejected plug-in tries all of its servers. A member
+     * without a report gets a rejection from its host, or else one that names its broker and comes from no known member's host. Jars send
+     * bname in NODE_STATUS for that purpose.
+     *
+     * These clients are not authenticated, so a rejection changes only cause and remedy, and never adds a broker. If some name a broker,
+     * the response also has the list rejections, with address broker cause remedy. brokers check prints that for a broker which has no
+     * verdict.
+     */
+
     /** Returns a rejection from the replica's host, or else one for this broker from an address that no replica is known by. */
     Optional<RejectedClient> of(String replica) {
         return rejections.stream()

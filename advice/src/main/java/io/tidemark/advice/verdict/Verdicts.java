@@ -22,6 +22,20 @@ import org.jspecify.annotations.Nullable;
  * forecasts that for itself, and the reports account for every replica that the master has or has lost.
  */
 public final class Verdicts {
+    /*
+     * A forecast is a member's dry run of the decision that it would make at its promotion or restart. Nodes only combine forecasts. A
+     * broker is PROTECTED if all of the following hold:
+     *
+     * - The master that holds the claim reports, and every member's forecast is PROTECTED.
+     * - The master's connections and the reporting slaves pair up. Equal links pair first. The rest pair by host and then by count,
+     *   because address translation changes links. A slave's report must be newer than its connection.
+     * - No member is lost.
+     * - The node has received the broker's reports for 10 s, so that none is missing after its restart. If only the master reports, it
+     *   waits 15 s, so that slaves can connect.
+     *
+     * A node adds the exception previous-secret to a report that is signed with a previousSecretKey, before it relays the report.
+     */
+
     /** The age at which a report expires. Members report every 3 s. */
     public static final long FRESH_MILLIS = 10_000;
 

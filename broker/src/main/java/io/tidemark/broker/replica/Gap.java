@@ -8,7 +8,6 @@ import java.util.Set;
 
 /**
  * A kind of progress that the plug-in does not protect, or a risk in its settings. Nodes only pass the texts on.
- * docs/reference/codes.md lists the kinds.
  */
 public enum Gap {
     LATE_COMMITS(
@@ -58,8 +57,8 @@ public enum Gap {
             "There may be more to fix, because the plug-in's search for it has failed.",
             "Its broker.log has the stack trace.");
 
-    private final String description;
-    private final String remedy;
+    public final String description;
+    public final String remedy;
 
     Gap(String description, String remedy) {
 

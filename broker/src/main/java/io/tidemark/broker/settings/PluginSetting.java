@@ -7,22 +7,98 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** The names of the settings. docs/reference/broker-settings.md describes each. */
+/** The settings. The table in docs/reference/broker-settings.md is generated from these comments. */
 enum PluginSetting {
+    /**
+     * The addresses at which the nodes accept clients, each as {@code host:port}, separated by {@code ,} or {@code ;}. Write an IPv6
+     * address in brackets. Without this setting, the plug-in does nothing.
+     *
+     * <p>Default: none.
+     */
     SERVERS("servers"),
     MODE("mode"),
+    /**
+     * With {@code true}, the broker is strict, and refuses to start if Tidemark is unreachable. A strict master gives consumers no
+     * offsets until it has loaded the offsets from Tidemark. Observe mode ignores this setting.
+     *
+     * <p>Default: {@code false}.
+     */
     STRICT("strict"),
+    /**
+     * One RocketMQ release, such as {@code 5.6.0}, on which the full mode may run although that release is newer than the tested ones.
+     *
+     * <p>Default: none.
+     */
     ALLOW_RELEASE("allowRelease"),
+    /**
+     * How long a master that has just started or been promoted waits for Tidemark's offsets. The range is 0 to 600,000.
+     *
+     * <p>Default: 2000.
+     */
     ATTACH_TIMEOUT_MILLIS("attachTimeoutMillis"),
+    /**
+     * The timeout of one request to Tidemark, including the DNS lookup, the TCP connect and the TLS handshake. The range is 100 to
+     * 600,000.
+     *
+     * <p>Default: 3000.
+     */
     REQUEST_TIMEOUT_MILLIS("requestTimeoutMillis"),
+    /**
+     * How long the plug-in pauses between two "forced flushes" of the commit log. A longer pause saves disk writes, but consumers then
+     * repeat more messages after a crash of the broker. The range is 0 to 1,000.
+     *
+     * <p>Default: 250.
+     */
     FLUSH_INTERVAL_MILLIS("flushIntervalMillis"),
+    /**
+     * The Tidemark "account" with which the plug-in signs its requests.
+     *
+     * <p>Default: none.
+     */
     ACCOUNT("account"),
+    /**
+     * The account's secret key, written directly into the settings. Prefer {@code tidemarkSecretKeyFile}, because {@code mqadmin
+     * getBrokerConfig} shows the value of {@code tidemarkSecretKey}.
+     *
+     * <p>Default: none.
+     */
     SECRET_KEY("secretKey"),
+    /**
+     * A regular file that contains only the account's secret key, on one line.
+     *
+     * <p>Default: none.
+     */
     SECRET_KEY_FILE("secretKeyFile"),
+    /**
+     * Whether the plug-in connects to the nodes with "TLS".
+     *
+     * <p>Default: {@code true} if {@code tidemarkTlsTrust}, {@code tidemarkTlsCertificate} or {@code tidemarkTlsKey} is set, otherwise
+     * {@code false}.
+     */
     TLS("tls"),
+    /**
+     * A PEM file with the CA certificates against which the plug-in verifies the nodes' certificates.
+     *
+     * <p>Default: the JVM's trust store.
+     */
     TLS_TRUST("tlsTrust"),
+    /**
+     * A PEM file with the broker's client certificate, followed by any intermediate CA certificates.
+     *
+     * <p>Default: none.
+     */
     TLS_CERTIFICATE("tlsCertificate"),
+    /**
+     * A PEM file with the private key of the broker's client certificate, in unencrypted PKCS #8.
+     *
+     * <p>Default: none.
+     */
     TLS_KEY("tlsKey"),
+    /**
+     * Whether each node's certificate must match the node's host name or address in {@code tidemarkServers}.
+     *
+     * <p>Default: {@code true}.
+     */
     TLS_HOST_NAME_VERIFICATION("tlsHostNameVerification");
 
     static final String PREFIX = "tidemark";

@@ -4,7 +4,7 @@ import java.net.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The codec of the rows and rejections bodies. docs/internals/broker-protocol.md has their layouts. */
+/** The codec of the rows and rejections bodies. Core's {@code BrokerRowsBody} and {@code RejectionsBody} have their layouts. */
 final class Bodies {
     private static final int VERSION = 1;
     private static final int REPLACE = 1;

@@ -72,7 +72,7 @@ public final class MasterClaim {
         this.lineage = lineage;
     }
 
-    /** Returns a session that carries a master's epoch. docs/internals/broker-protocol.md has the layout. */
+    /** Returns a session that carries a master's epoch. The table's {@code Claimant} has the layout. */
     public static long sessionWithEpoch(long masterEpoch, long random) {
         return HAS_EPOCH | (Math.min(masterEpoch, Integer.MAX_VALUE) << RANDOM_BITS) | (random & Integer.MAX_VALUE) | 1;
     }

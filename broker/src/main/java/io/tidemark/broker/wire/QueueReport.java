@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the body of a queue report within the nodes' limits; docs/internals/broker-protocol.md has its layout. All
+ * Builds the body of a queue report within the nodes' limits; core's {@code QueueReportBody} has its layout. All
  * topics must be added before the first row. Details get the space that rows leave, so they come last. Not thread-safe.
  */
 public final class QueueReport {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** One member's report, as described in docs/internals/verdict-protocol.md. Immutable. */
+/** One member's report, as described in core's {@code MemberReport}. Immutable. */
 public final class ReplicaReport {
     /** The most peers, and the most groups, in a report. */
     public static final int ELEMENTS_MAX = 16;

@@ -1,4 +1,4 @@
-/** The broker requests of docs/internals/broker-protocol.md, over JDK sockets. Uses no RocketMQ type. */
+/** The broker requests of the package io.tidemark.server.handler.broker, over JDK sockets. Uses no RocketMQ type. */
 @NullMarked
 package io.tidemark.broker.wire;
 

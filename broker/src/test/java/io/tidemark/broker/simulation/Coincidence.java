@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * The kinds of script that are known to fail now and then. A kind names what operators, consumers and the network do in a minimal script.
  * None excuses a skipped message, a failure after one plain crash or failover, or anything worse than stock after a single fault.
- * docs/internals/broker-plugin.md has a line for each.
+ * testing/simulator.md has a line for each.
  */
 enum Coincidence {
     REPLACED_FILES(15),

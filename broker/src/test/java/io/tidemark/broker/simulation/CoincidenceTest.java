@@ -62,8 +62,8 @@ class CoincidenceTest {
 
     @ParameterizedTest
     @EnumSource
-    void theDesignPageHasEachKindWithItsRate(Coincidence kind) throws IOException {
-        assertThat(Files.readString(Path.of("../docs/internals/broker-plugin.md")))
+    void theSimulatorsPageHasEachKindWithItsRate(Coincidence kind) throws IOException {
+        assertThat(Files.readString(Path.of("../testing/simulator.md")))
                 .contains("\n| `%s` | %d | ".formatted(kind, kind.rateMax));
     }
 }

@@ -27,7 +27,7 @@ public final class Accounts {
         this.byName = byName;
     }
 
-    /** Reads an accounts file in the format described in docs/reference/permissions.md. */
+    /** Reads an accounts file in the format described in docs/operating/accounts.md. */
     public static Accounts read(Path file) throws AccountsException {
         return new AccountsFile(file).read();
     }

@@ -11,6 +11,17 @@ package io.tidemark.core.protocol;
  * @param queueIfAbsent whether the change may wait for a broker that is not attached
  */
 public record AuthorHeader(String reason, long operation, boolean imported, long undoes, boolean queueIfAbsent) {
+    /*
+     * An operator's change is stored with its kind, the sender's account and IP address, and these optional fields. The changes are 207,
+     * 215, 222, 314, 11001 with byOperator, 11011 to 11013, 11020, 11026, 11030 to 11032 and 11038.
+     *
+     * - reason: why the change is made: any text of up to 256 Unicode code points
+     * - operation: a random number above 0 that all requests of one command share, so that they can be undone together
+     * - kind: import, in a request 11001 that is part of an import
+     * - undoes: in request 11030, the revision that it undoes
+     *
+     * The reason of a membership change, a leadership transfer or an upgrade (11004 to 11008, 11018) reaches only the audit log.
+     */
 
     public static final int REASON_LENGTH_MAX = 256;
 

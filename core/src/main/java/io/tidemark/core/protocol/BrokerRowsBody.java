@@ -25,6 +25,18 @@ import java.util.List;
  * Positions are numbered across all rows: those of a row run from {@link #start} up to, but excluding, {@link #end}.
  */
 public final class BrokerRowsBody {
+    /*
+     *     uint8   version = 1
+     *     varint  r                      number of rows, may be 0
+     *       varint n, byte[n]            each: length, and topic@group in UTF-8
+     *       uint8  flags                 bit 0, replace: the row has only the listed positions; with none, the row is deleted
+     *       varint p                     number of positions
+     *         varint queueId             each, in ascending order; below 2^31
+     *         varint offset
+     *         uint8  flags               bit 0: held; only in responses
+     *
+     * A request has at most 16,384 rows and 65,536 positions, and must fit in one log entry. It must not repeat a row.
+     */
 
     /** Maximum number of rows in a request. */
     public static final int ROWS_MAX = 16_384;

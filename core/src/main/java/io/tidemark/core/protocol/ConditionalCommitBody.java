@@ -13,6 +13,26 @@ import io.tidemark.core.codec.ByteWriter;
  * </pre>
  */
 public final class ConditionalCommitBody {
+    /*
+     * COMMIT_IF commits all of its positions or none. The state machine checks the conditions when it applies the entry. If one fails, the
+     * response is 4005 CONDITION_FAILED. A held position fails the request with HELD. A position may appear only once.
+     *
+     *     uint8   version = 1
+     *             strings, rows, p positions and p offsets as in COMMIT_OFFSETS
+     *       varint condition             p times
+     *
+     * - 0: nothing
+     * - 1: that the position does not exist, or the new offset is not below the present one
+     * - 2: that the position does not exist
+     * - n + 3: that the present offset is n
+     *
+     * With takeOver=true and revision, the request ends holds. Each condition must then be the position's own offset, and the request has
+     * no claim. The node ignores positions without a reset. It fails with CONDITION_FAILED if a reset has another offset, or came after
+     * revision. Otherwise it proposes a release, and then the conditional commit.
+     *
+     * With takeOver=false, COMMIT_IF and COMMIT_OFFSETS fail with HELD even if a query has released the hold, until some commit of the
+     * position has followed the reset. A node of 0.8.0 ignores both values.
+     */
 
     /** The condition that the position does not exist. */
     public static final long ABSENT = -1;

@@ -10,6 +10,16 @@ import java.util.regex.Pattern;
  * @param informational whether the note is only an event of the history, and does not replace the claim's notice
  */
 public record NoteBrokerRequestHeader(String brokerName, String kind, String text, boolean informational) {
+    /*
+     * NOTE_BROKER stores a notice, a message to the operator, in the broker's claim. kind has 1 to 32 characters of a-z and -, and text
+     * has 1 to 1,000 printable ASCII characters. Nodes do not interpret the kind; the index of codes lists those that the plug-in sends.
+     *
+     * The request needs no token, so that a fenced broker can report why it is fenced. It replaces the claim's previous notice and changes
+     * nothing else, not even idleMillis. If the broker has no claim, the request succeeds and does nothing.
+     *
+     * Each notice is also an event. With informational=true, the note is only an event: the claim keeps its previous notice, and no alert
+     * fires.
+     */
 
     private static final Pattern KIND = Pattern.compile("[a-z-]{1,32}");
     private static final int TEXT_LENGTH_MAX = 1_000;

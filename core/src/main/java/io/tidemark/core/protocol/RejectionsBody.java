@@ -17,6 +17,18 @@ import java.util.List;
  * </pre>
  */
 public record RejectionsBody(List<Rejection> rejections) {
+    /*
+     * A position that cannot be stored does not fail the request. The node leaves it out, writes the rest and lists it here. The causes
+     * are an invalid name, a queue id above 65,535, an offset of 2^63 or more, and a new position beyond the table's capacity or the
+     * account's quota. Rejections are in no particular order. If the table fills up while the request is in flight, the whole request can
+     * still get 4003 NO_SPACE.
+     *
+     *     uint8   version = 1
+     *     varint  n                      number of rejections
+     *       varint row                   each: index of the row in the request, from 0
+     *       varint queueId + 1           0: the whole row
+     *       varint n, byte[n]            the reason, UTF-8; empty if it is the same as the previous rejection's
+     */
 
     /** The {@link Rejection#queueId} of a row that was left out as a whole. */
     public static final int WHOLE_ROW = -1;

@@ -10,19 +10,43 @@ import java.util.stream.Stream;
  * it, such as {@code (code=log-full)}. This is the only writer and reader of that form. No decision of a node depends on a warning.
  */
 public enum WarningCode {
-    /** The node rejects all writes while it leads. */
+    /**
+     * The disk with the node's Raft log has less free space than the node's setting {@code logFreeBytesMin} requires, so the node cannot
+     * be the leader. If all nodes have this warning, Tidemark cannot store any offset.
+     *
+     * <p>Free space on that disk. See "TidemarkLogDiskFull".
+     */
     LOG_FULL("log-full"),
 
-    /** The node stores no entries, and so counts for no majority. */
+    /**
+     * A write to the node's Raft log hangs, so the node stores nothing. A cluster of three nodes keeps working, but stops if a second
+     * node fails.
+     *
+     * <p>Look for disk errors with {@code dmesg}. If the disk does not recover, replace the node. See "Lost or corrupt data".
+     */
     LOG_STALLED("log-stalled"),
 
-    /** The leader names members that apply nothing. */
+    /**
+     * Some nodes lack the leader's newest writes, and have copied no writes for over 30 s. The warning appears in the leader's row, and
+     * names the stalled nodes. Tidemark still stores offsets while a majority works.
+     *
+     * <p>Follow "TidemarkFollowerStalled".
+     */
     FOLLOWERS_STALLED("followers-stalled"),
 
-    /** The node waits for {@code cluster form}. */
+    /**
+     * The node's data directory is empty, and the node has found no cluster to join. The node serves no offsets.
+     *
+     * <p>If the cluster already exists, start its other nodes. For a new cluster, run {@code tidemark cluster form --execute}. If all
+     * nodes have lost their data, do not run {@code cluster form}, but restore a backup. See "Restore a lost cluster".
+     */
     NO_CLUSTER("no-cluster"),
 
-    /** The nodes of one site form several clusters. */
+    /**
+     * Nodes that should form one cluster have formed several separate clusters, each with its own offsets.
+     *
+     * <p>Follow "TidemarkClusterSplit".
+     */
     SPLIT("split");
 
     private static final Pattern FORM = Pattern.compile("\\(code=([a-z-]+)(?: nodes=([^ )]+))?\\)");

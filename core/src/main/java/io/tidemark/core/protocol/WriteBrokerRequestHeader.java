@@ -22,6 +22,29 @@ public record WriteBrokerRequestHeader(
         long skipped,
         String lineage,
         boolean observing) {
+    /*
+     * A lineage is 1 to 1,024 printable ASCII characters that nodes store and do not interpret. The plug-in defines its syntax.
+     *
+     * A write with lineage replaces the claim's lineage, with or without mark, unless the write is behind. A write without lineage removes
+     * it, because that writer does not maintain it. The lineage counts towards the size of the log entry.
+     *
+     * A write with kind is a change that an admin tool made at the broker. It has the effect of any other write, and is also an event with
+     * the writer's account, unless it changes no row. It needs all of these fields:
+     *
+     * - kind: reset, clone, delete, or rewind for the offsets of a deleted topic
+     * - address, reason: the tool's address, and a description; 1 to 256 printable ASCII characters each
+     * - operation: a random number above 0 that all writes of one command share
+     * - previous: the broker's offsets just before the change, as rows in Base64. They are the event's old offsets; a written position
+     *   that is not listed was created
+     *
+     * After outcome unknown, the plug-in resends such a write with the same sequence, so that only one copy is applied.
+     *
+     * An observer's writes have observing=true. Each write that is not fenced sets or clears the claim's observing, even if the write is
+     * behind. FORGET_BROKER clears it too.
+     *
+     * A node rejects an operator's change of an observing broker. Other commits and ADVANCE_BROKER_OFFSETS are applied as usual. The state
+     * machine does not check, so a change can pass just after the broker's first observing write. It then becomes an unseen change.
+     */
 
     /** The {@link #mark} of a request without that field. */
     public static final long NO_MARK = -1;

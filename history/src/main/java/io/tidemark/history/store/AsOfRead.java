@@ -28,6 +28,20 @@ import org.rocksdb.RocksDBException;
  * </ul>
  */
 final class AsOfRead {
+    /*
+     * An as-of read returns, for each position, an offset that the position really had, and that is not higher than its offset at the
+     * requested point. A position without such a source is left out, such as one that was created after the last sample before the point,
+     * and moved again after the point.
+     *
+     * Two reads of the same point can differ. For example, the last sample before the point has 150, and the table has 250 from before the
+     * point. The read returns 250 until the position moves again, and then 150. Both are safe, and the plan of a reset says that its
+     * targets may differ.
+     *
+     * A time refers to the leader's clock, unless that is more than 2 s from the median of all nodes' clocks (ClusterClock). A single
+     * node, or a new leader that has not heard from the others yet, cannot tell. If its clock was behind, a result can include commits
+     * from as much later. If it was ahead, later entries have its time until real time has caught up. Each node records that period in the
+     * file misdated, and rejects reads of those times.
+     */
 
     /** Bounds the work for a group that moves back all the time. Older events are treated like a gap. */
     private static final int EVENTS_MAX = 100_000;

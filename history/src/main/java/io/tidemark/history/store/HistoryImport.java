@@ -10,6 +10,17 @@ import org.rocksdb.RocksDBException;
  * events of an import that fails. Runs on the writer's thread.
  */
 final class HistoryImport implements AutoCloseable {
+    /*
+     * Parts has the layout of an export.
+     *
+     * A restored cluster reuses the log indexes that follow its backup, so its history must not be mixed with the old cluster's. The store
+     * records its cluster's id, and the node deletes another cluster's store. After tidemark recover, the node keeps its store, because
+     * the new cluster continues that node's log, unless a crash left the store ahead of that log.
+     *
+     * At start, a node imports the file history.import in its data directory, and then deletes the file. The file must be an export of the
+     * node's own cluster, or of the cluster that it was restored from. In the second case, only the history up to the restored revision is
+     * imported. A file that cannot be imported stays, and raises a warning.
+     */
 
     private final HistoryStore store;
     private final EventBatch events;

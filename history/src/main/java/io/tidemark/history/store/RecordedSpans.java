@@ -15,6 +15,22 @@ import java.util.function.Predicate;
  * @param spans ascending, not below the floor, and separated by gaps
  */
 record RecordedSpans(Mark floor, List<Span> spans) {
+    /*
+     * A store records the ranges of the log for which it has every event. The writer fsyncs that record whenever the node saves a snapshot
+     * or a file that it can start from. A restart replays the log from there, and writing an entry again changes nothing. A start uses
+     * such a file only after that fsync, and a snapshot waits up to 8 s for its events. A gap arises when:
+     *
+     * - the writer takes longer than that, and the node crashes before it has caught up;
+     * - the node installs a snapshot, or its store was closed or deleted;
+     * - more than 16 MiB of events, or two large samples, wait for the writer. If the table takes more than a third of the heap, only one
+     *   sample may wait;
+     * - one entry changes more than 1,048,576 positions. That entry cannot be undone, and no node can fill its gap.
+     *
+     * After a gap, the node samples all positions and continues. It copies the missing range from the other nodes over the Raft port,
+     * newest first, up to 6 hours at a time. Until then, reads of that range report complete: false. A read without a start time is
+     * complete if there is no gap after the start of the history, and another node has confirmed that it has nothing older. An operation
+     * counts as incomplete if one of its entries is within 10 minutes of a gap or of expired history.
+     */
 
     static final RecordedSpans EMPTY = new RecordedSpans(Mark.ORIGIN, List.of());
 

@@ -26,21 +26,29 @@ final class BrokerGauges {
         this.store = store;
         this.names = names;
         this.attached = MultiGauge.builder("tidemark.broker.attached")
-                .description("1 if the broker has written in the last 10 s")
+                .description("1 if the broker's master has written to Tidemark in the last 10 s. Otherwise 0.")
                 .register(registry);
         this.lastWriteAge = MultiGauge.builder("tidemark.broker.last.write.age")
-                .description("Time since the broker's claim or last write")
+                .description(
+                        "Time since the broker's master last wrote to Tidemark. A new master's registration in Tidemark counts as a write. A running "
+                                + "master writes at least every 1.5 s.")
                 .baseUnit("seconds")
                 .register(registry);
         this.epoch = MultiGauge.builder("tidemark.broker.epoch")
-                .description("RocketMQ's master epoch or DLedger term; 0 if the broker has neither")
+                .description(
+                        "A number that RocketMQ raises each time it elects a master for the broker. With a controller, the number is the master epoch,"
+                                + " and with DLedger it is the term. The gauge is 0 for a broker that has neither a controller nor DLedger.")
                 .register(registry);
         this.skipped = MultiGauge.builder("tidemark.broker.skipped")
-                .description("The broker's positions that Tidemark rejected")
+                .description(
+                        "Number of the broker's offsets that Tidemark could not store, according to the broker's last report. Despite its name, this "
+                                + "metric does not count skipped messages.")
                 .baseUnit("positions")
                 .register(registry);
         this.noticeAge = MultiGauge.builder("tidemark.broker.notice.age")
-                .description("Time since the broker's latest notice")
+                .description(
+                        "Time since the broker's plug-in sent its latest warning, which is called a notice. The notice's code is in the label `kind`. "
+                                + "The series is absent if the broker has sent no notice.")
                 .baseUnit("seconds")
                 .register(registry);
     }

@@ -44,60 +44,101 @@ final class GroupMetrics {
     }
 
     private void write() {
-        header(GROUPS, "Consumer groups with each status");
+        header(
+                GROUPS,
+                "Number of groups with each `status`. If a group's status becomes unknown, the gauge still counts the group under its last "
+                        + "known status. Groups that were last `OK` or `IDLE` are left out instead.");
         sample.statuses().forEach((status, count) -> line(GROUPS, '{' + label(status) + '}', count));
-        header(UNKNOWN, "Consumer groups whose status is unknown because a broker does not report");
+        header(UNKNOWN, "Number of groups whose status is unknown.");
         line(UNKNOWN, "", sample.unknown());
-        header(OMITTED, "Groups that have no series of their own because of settings or permissions");
+        header(
+                OMITTED,
+                "Number of groups that get no `tidemark_group_*` series. The settings below this table can exclude a group. All groups are "
+                        + "excluded if the account with which Prometheus scrapes the node lacks the permission to read all groups.");
         line(OMITTED, "", sample.omitted());
-        header(OMITTED_RUNNING, "Running groups that have no series of their own because of groupMetricsMax");
+        header(
+                OMITTED_RUNNING,
+                "Number of groups that have running consumers, but get no `tidemark_group_*` series because `groupMetricsMax` is too low.");
         line(OMITTED_RUNNING, "", sample.omittedRunning());
-        header(CAUSE, "1 for each reason why the group does not read its messages");
+        header(
+                CAUSE,
+                "Why a `group` does not read its messages. The group has one series for each cause that Tidemark has found, with the cause's "
+                        + "code in the label `cause`. The value is always 1.");
         for (Group group : sample.worst()) {
             group.reading().causes().forEach(cause -> line(CAUSE, '{' + label(group) + ",cause=\"" + cause + "\"}", 1));
         }
-        header(STATUS, "1 for the group's current or last known status");
+        header(
+                STATUS,
+                "Always 1, for each `group`. The label `status` is the group's current status. While the status is unknown, the label keeps "
+                        + "the last known status.");
         for (Group group : sample.worst()) {
             if (group.status() != null) {
                 line(STATUS, '{' + label(group) + ',' + label(group.status()) + '}', 1);
             }
         }
-        perGroup("lag_messages", "Messages after the group's offsets", Group::lag);
-        perGroup("lag_seconds", "Age of the group's oldest unconsumed message", Group::lagMillis);
-        perGroup("unknown_seconds", "For how long the group's status has been unknown", Group::unknownMillis);
-        perGroup("consumers", "The group's connected consumers", Group::consumers);
-        perGroup("dead_letters", "Messages that have entered the group's dead-letter queues", Group::deadLetters);
-        perGroup("dead_letters_per_minute", "New dead letters, as a mean of 5 minutes", Group::deadLettersPerMinute);
+        perGroup(
+                "lag_messages",
+                "The lag of each `group`: the number of messages between the group's committed offsets and the ends of its queues.",
+                Group::lag);
+        perGroup("lag_seconds", "Age of the oldest unconsumed message of each `group`.", Group::lagMillis);
+        perGroup(
+                "unknown_seconds",
+                "For how long the status of each `group` has been unknown. The series is absent while the status is known.",
+                Group::unknownMillis);
+        perGroup("consumers", "Connected consumers of each `group`.", Group::consumers);
+        perGroup(
+                "dead_letters",
+                "Messages that have ever entered the dead-letter queues of each `group`.",
+                Group::deadLetters);
+        perGroup(
+                "dead_letters_per_minute",
+                "New dead letters per minute for each `group`, averaged over the last 5 minutes and rounded up.",
+                Group::deadLettersPerMinute);
         perGroup(
                 "retried_percent",
-                "The share of retries among the messages that a failing group gets",
+                "The share of retries among the messages that a failing `group` gets. The series is absent for any other group.",
                 group -> group.reading().retriedPercent() == 0
                         ? PositionStanding.UNKNOWN
                         : group.reading().retriedPercent());
-        perGroup("expired_messages", "Messages recently deleted before the group read them", Group::expired);
+        perGroup(
+                "expired_messages",
+                "Messages that a broker deleted before the `group` had read them. The gauge counts a deleted message until one hour after the "
+                        + "group's offset has passed it.",
+                Group::expired);
         perGroup(
                 "uncommitted_messages",
-                "Messages read but not committed",
+                "Messages that each `group` has already pulled, but not yet committed. These messages also count in the group's lag.",
                 group -> group.reading().uncommitted());
         perGroup(
                 "lag_limit_messages",
-                "The group's limit in groupLagLimits",
+                "The highest lag, in messages, that the setting `groupLagLimits` allows for each `group`.",
                 group -> group.reading().limit().messages());
         perGroup(
                 "lag_limit_seconds",
-                "The group's limit in groupLagLimits",
+                "The highest age that `groupLagLimits` allows for the oldest unconsumed message of each `group`.",
                 group -> group.reading().limit().millis());
         perGroup(
                 "catch_up_seconds",
-                "Time until no message is unread",
+                "Time until each `group` will have read all waiting messages, if producers and consumers keep their present rates. The series "
+                        + "is absent if the group is not catching up.",
                 group -> group.reading().rates().catchUpMillis());
         rate(
                 "tidemark_group_messages_in_per_second",
-                "Messages that enter the group's queues",
+                "Messages per second that arrive in the queues of each `group`, averaged over the last 30 to 60 s.",
                 GroupRates::inPerSecond);
-        rate("tidemark_group_messages_out_per_second", "Messages that the group reads", GroupRates::outPerSecond);
-        perRow("topic_lag_messages", "Messages after the group's offsets in one topic of one broker", Row::lag);
-        perRow("topic_lag_seconds", "Age of the oldest of those messages", Row::lagMillis);
+        rate(
+                "tidemark_group_messages_out_per_second",
+                "Messages per second that each `group` reads, averaged over the last 30 to 60 s.",
+                GroupRates::outPerSecond);
+        perRow(
+                "topic_lag_messages",
+                "Lag in messages, by `group`, `topic` and `broker`. The node exports this metric only with `groupTopicMetrics=true`.",
+                Row::lag);
+        perRow(
+                "topic_lag_seconds",
+                "Age of the oldest unconsumed message, by `group`, `topic` and `broker`. The node exports this metric only with "
+                        + "`groupTopicMetrics=true`.",
+                Row::lagMillis);
     }
 
     private void perGroup(String suffix, String help, ToLongFunction<Group> value) {

@@ -15,20 +15,23 @@ final class HistoryGauges {
         this.status = source.get();
         for (HistoryStatus.State state : HistoryStatus.State.values()) {
             Gauge.builder("tidemark.history.state", () -> status.state() == state ? 1 : 0)
-                    .description("1 for the current state of this node's history")
+                    .description(
+                            "The state of the node's history, in the label `state`. Each possible state has a series, whose value is 1 for the current "
+                                    + "state and 0 for every other state.")
                     .tag("state", state.name())
                     .register(registry);
         }
         Gauge.builder("tidemark.history.size", () -> status.bytes())
-                .description("Size of the history on disk")
+                .description("Size of the node's history on disk.")
                 .baseUnit("bytes")
                 .register(registry);
         Gauge.builder("tidemark.history.span", () -> spanSeconds(status.knownSinceMillis()))
-                .description("How far back this node's history reaches")
+                .description("How far into the past the node's history reaches, or 0 if the node has no history.")
                 .baseUnit("seconds")
                 .register(registry);
         Gauge.builder("tidemark.history.gaps", () -> status.gaps())
-                .description("Ranges that are missing from this node's history")
+                .description(
+                        "Number of gaps in the node's history. A gap is a period whose changes to offsets are missing from this node's history.")
                 .register(registry);
     }
 

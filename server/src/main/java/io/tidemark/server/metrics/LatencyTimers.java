@@ -34,8 +34,8 @@ final class LatencyTimers {
     static Timer commitStage(String stage, MeterRegistry registry) {
         return timer(
                         "tidemark.commit.stage",
-                        "Commit latency by stage, for the slowest commit of each batch: waiting to be proposed (queue),"
-                                + " replication and apply (log), waiting for the response to be written (answer)")
+                        "The time that commits spend in each `stage`: `queue`, `log` or `answer`. On the leader, the histogram includes the commits "
+                                + "that followers have forwarded to the leader.")
                 .tag("stage", stage)
                 .register(registry);
     }

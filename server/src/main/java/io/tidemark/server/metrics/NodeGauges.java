@@ -52,7 +52,7 @@ final class NodeGauges {
                 .baseUnit("entries")
                 .register(registry);
         Gauge.builder("tidemark.build.info", () -> 1)
-                .description("Always 1; the label has the version that the node runs")
+                .description("Always 1. The label `version` is the version that the node runs.")
                 .tag("version", BuildVersion.CURRENT)
                 .register(registry);
         cluster();
@@ -78,45 +78,55 @@ final class NodeGauges {
     }
 
     private void cluster() {
-        gauge("ready", "1 if the node completed a linearizable read in the last 3 s", moment -> moment.ready() ? 1 : 0);
-        gauge("leader", "1 if the node is the leader", moment -> moment.leads() ? 1 : 0);
+        gauge(
+                "ready",
+                "1 if the node is ready, which means that it has completed a linearizable read in the last 3 s. Otherwise 0.",
+                moment -> moment.ready() ? 1 : 0);
+        gauge(
+                "leader",
+                "1 on the leader, and 0 on the other nodes. The sum over all nodes is 1, or 0 while the nodes elect a new leader.",
+                moment -> moment.leads() ? 1 : 0);
         gauge(
                 "term",
-                "Raft term of the last leader known to this node",
+                "The term of the latest leader that this node has known. The term is a number that rises when the nodes elect a new leader.",
                 moment -> moment.status().term());
         gauge(
                 "format.level",
-                "Format level of the cluster at this node's applied index",
+                "The cluster's format level, which is the version of its stored data.",
                 moment -> moment.status().table().formatLevel());
         gauge(
                 "troubles",
-                "Number of active warnings on this node; 'tidemark cluster status' lists them",
+                "Number of this node's active warnings. `tidemark cluster status` lists the warnings.",
                 moment -> moment.status().troubles().size());
         gauge(
                 "stalled.followers",
-                "Members that are behind and make no progress; 0 unless the node is the leader",
+                "Number of nodes that are behind the leader and have copied no further writes for over 30 s. Only the leader counts such "
+                        + "nodes, so the gauge is always 0 on a follower.",
                 moment -> moment.figures().stalledFollowers());
         gauge(
                 "applied.index",
-                "Index of the last applied log entry",
+                "The sequence number of the last entry of the Raft log that this node has applied to its table.",
                 moment -> moment.figures().appliedIndex());
         gauge(
                 "positions",
-                "Positions in the table",
+                "Number of positions in the table. The setting `positionsMax` limits that number.",
                 moment -> moment.status().table().positions());
         gauge(
                 "table.filled",
                 "ratio",
-                "Table usage relative to positionsMax or its heap limit; at 1, commits cannot create positions",
+                "How full the table is, from 0 to 1. The table has two limits: `positionsMax`, and a share of the Java heap. If the table is "
+                        + "at 40 % of `positionsMax` and 70 % of its heap share, the gauge is 0.7. At 1, commits cannot create positions. With "
+                        + "`positionsReserved`, commits can be rejected below 1.",
                 moment -> moment.figures().tableFilled());
         gauge(
                 "table.hash",
-                "Low 32 bits of the table hash; equal on all nodes that have applied the same entries",
+                "The lower 32 bits of the table's checksum. Two nodes with the same `tidemark_applied_index` must show the same checksum.",
                 moment -> moment.status().table().hash() & 0xffff_ffffL);
-        gauge("connections", "Open client connections", Moment::connections);
+        gauge("connections", "Open client connections.", Moment::connections);
         counter(
                 "changed.positions",
-                "Positions set or removed by applied log entries, for the clients of all nodes",
+                "Number of times that a position was written or deleted. A write counts even if it leaves the offset unchanged. Every node "
+                        + "counts the writes of the whole cluster, so read this counter from one node, and do not add up the nodes.",
                 moment -> moment.figures().changedPositions());
     }
 
@@ -124,29 +134,35 @@ final class NodeGauges {
         gauge(
                 "write.delay",
                 SECONDS,
-                "Time since the oldest write in flight reached this node",
+                "How long ago the oldest unfinished write reached this node. A value that stays above 0.15 means that the cluster is "
+                        + "overloaded.",
                 moment -> store.writeDelay().toNanos() / 1e9);
         gauge(
                 "write.pause",
                 SECONDS,
-                "Pause that this node asks brokers to make between their writes",
+                "How long a broker should pause between its writes, so as not to overload this node. The pause grows with the number of "
+                        + "brokers, and grows further while the cluster is overloaded. The node asks brokers to pause only while the gauge is above "
+                        + "0.025.",
                 moment -> store.brokerPause().toNanos() / 1e9);
         gauge(
                 "queued.positions",
-                "Positions in commits waiting to be proposed",
+                "Number of positions in the commits that wait to be proposed. A write from a broker's plug-in counts as one position, however "
+                        + "many offsets it contains. When the gauge reaches `queuedCommitsMax`, the node rejects further commits with the error `BUSY`.",
                 moment -> moment.figures().queuedPositions());
         gauge(
                 "queued",
                 BYTES,
-                "Size of the commits waiting to be proposed",
+                "Total size of the commits that wait to be proposed. When the gauge reaches `queuedBytesMax`, the node rejects further commits"
+                        + " with the error `BUSY`.",
                 moment -> moment.figures().queuedBytes());
         gauge(
                 "queued.read.positions",
-                "Positions requested by waiting reads",
+                "Number of positions in the read requests that are waiting on this node.",
                 moment -> moment.figures().queuedReadPositions());
         gauge(
                 "entries.under.way",
-                "Batches in flight: proposed and not yet completed",
+                "Batches that this node has proposed, and that the cluster has not yet acknowledged. The gauge can exceed its limit, "
+                        + "`proposalWindowEntries`. For that limit, the node treats up to 16 small writes, such as brokers' writes, as one batch.",
                 moment -> moment.figures().entriesInFlight());
     }
 
@@ -154,29 +170,39 @@ final class NodeGauges {
         gauge(
                 "log.size",
                 BYTES,
-                "Size of the Raft log on disk",
+                "Size of the Raft log on disk.",
                 moment -> moment.figures().logBytes());
         gauge(
                 "log.disk.free",
                 BYTES,
-                "Free space on the Raft log's disk",
+                "Free space on the Raft log's disk. If the free space falls below the setting `logFreeBytesMin`, the node cannot be the "
+                        + "leader.",
                 moment -> moment.free(StoreFigures::logDiskFreeBytes));
-        snapshot("index", "", "Index of the last log entry in the latest snapshot", StoreFigures.Snapshots::index);
-        snapshot("size", BYTES, "Size of the latest snapshot", StoreFigures.Snapshots::bytes);
-        snapshot("duration", SECONDS, "Duration of the last snapshot", snapshots -> seconds(snapshots.took()));
+        snapshot(
+                "index",
+                "",
+                "The sequence number of the last Raft log entry that the latest snapshot includes.",
+                StoreFigures.Snapshots::index);
+        snapshot("size", BYTES, "Size of the latest snapshot.", StoreFigures.Snapshots::bytes);
+        snapshot(
+                "duration",
+                SECONDS,
+                "How long the node took to write the latest snapshot.",
+                snapshots -> seconds(snapshots.took()));
         snapshot(
                 "age",
                 SECONDS,
-                "Time since a snapshot last covered all applied entries",
+                "Time since the snapshot last matched the node's current offsets. On a healthy node, expect at most 35 s: 30 s plus the "
+                        + "setting `flushConsumerOffsetInterval`, 5 s by default.",
                 snapshots -> seconds(snapshots.age()));
         gauge(
                 "snapshot.disk.free",
                 BYTES,
-                "Free space on the snapshot disk",
+                "Free space on the disk to which the node writes its snapshots.",
                 moment -> moment.free(figures -> figures.snapshots().diskFreeBytes()));
         counter(
                 "snapshot.failures",
-                "Failed snapshot attempts, including those that lacked disk space",
+                "Number of failed attempts to write a snapshot, including attempts that failed for lack of disk space.",
                 moment -> moment.figures().snapshots().failures());
     }
 

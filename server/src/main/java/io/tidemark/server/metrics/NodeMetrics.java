@@ -82,7 +82,8 @@ public final class NodeMetrics implements AutoCloseable {
     public void watchCertificates(LongSupplier endMillis) {
         Gauge.builder("tidemark.certificate.expiry.timestamp", () -> endMillis.getAsLong() / 1_000)
                 .baseUnit("seconds")
-                .description("When the first of this node's certificates expires, or 0 without TLS")
+                .description(
+                        "The earliest expiry time among this node's TLS certificates, as a Unix time. The value is 0 if the node does not use TLS.")
                 .register(registry);
     }
 

@@ -28,18 +28,21 @@ final class RequestMeters implements RequestObserver {
     RequestMeters(MeterRegistry registry, SlowCommitLog slowCommits) {
         this.slowCommits = slowCommits;
         this.requests = Counter.builder("tidemark.requests")
-                .description("Completed client requests of all types")
+                .description("Client requests handled, of any kind.")
                 .register(registry);
         this.responses = LatencyTimers.commitStage("answer", registry);
         Gauge.builder("tidemark.backup.timestamp", backupSeconds::get)
                 .baseUnit("seconds")
-                .description("When this process last supplied a scheduled backup that was verified, or 0")
+                .description(
+                        "When `tidemark backup --keep` last took a backup from this node and verified it, as a Unix time. The value is 0 if there has "
+                                + "been no such backup since the node started.")
                 .register(registry);
         for (ErrorKind kind : ErrorKind.values()) {
             errors.put(
                     kind,
                     Counter.builder("tidemark.errors")
-                            .description("Client requests that were rejected or failed, by reason")
+                            .description(
+                                    "Requests that were rejected or failed. The label `reason` is the error's name in lower case.")
                             .tag("reason", kind.name().toLowerCase(Locale.ROOT))
                             .register(registry));
         }
@@ -50,7 +53,10 @@ final class RequestMeters implements RequestObserver {
 
     private static Counter counter(ClientLimit limit, MeterRegistry registry) {
         return Counter.builder("tidemark.limit.refusals")
-                .description("Connections and commits rejected by a client limit, by the limit's setting")
+                .description(
+                        "Connections and commits that the node rejected because a client had reached a limit. The label `limit` names the setting that"
+                                + " was exceeded. For an account's limit on positions, the label is the fixed text `ACCOUNT.positionsMax`, whichever account "
+                                + "reached its limit. Rejected commits also count in `tidemark_errors_total`.")
                 .tag("limit", limit.setting())
                 .register(registry);
     }

@@ -24,14 +24,18 @@ final class StoreMeters implements StoreObserver {
     StoreMeters(MeterRegistry registry, SlowCommitLog slowCommits) {
         this.slowCommits = slowCommits;
         this.commits = Counter.builder("tidemark.commits")
-                .description("Applied commits from this node's clients, including operator changes")
+                .description(
+                        "Commits that clients sent to this node, and that were applied. Operators' changes, such as resets, count as commits. For the "
+                                + "cluster's total, add up all nodes' values.")
                 .register(registry);
         this.commit = LatencyTimers.timer(
                         "tidemark.commit",
-                        "Commit latency from arrival to completion, for the slowest commit of each batch")
+                        "Time from a commit's arrival at this node until the node has the commit's result. The histogram includes commits whose "
+                                + "outcome is unknown, for example after a timeout.")
                 .register(registry);
         this.batchPositions = DistributionSummary.builder("tidemark.batch.positions")
-                .description("Positions per batch proposed by this node; on the leader, a batch is one log entry")
+                .description(
+                        "Number of positions in each batch that this node has proposed. On the leader, each batch becomes one entry of the Raft log.")
                 .serviceLevelObjectives(1, 4, 16, 64, 256, 1_024, 4_096)
                 .register(registry);
         this.queued = LatencyTimers.commitStage("queue", registry);
@@ -41,13 +45,16 @@ final class StoreMeters implements StoreObserver {
                         "Completed linearizable reads, including the node's own readiness check" + " once per second")
                 .register(registry);
         this.read = LatencyTimers.timer(
-                        "tidemark.read", "Linearizable read latency, for the slowest read of each batch")
+                        "tidemark.read",
+                        "Duration of linearizable reads. If several reads complete together, only the slowest is recorded.")
                 .register(registry);
         this.logWrites = LatencyTimers.timer(
-                        "tidemark.log.write", "Duration of each Raft log write, including fsync unless sync=false")
+                        "tidemark.log.write",
+                        "Duration of each write to the Raft log. The duration includes the fsync, unless the node has `sync=false`.")
                 .register(registry);
         this.leaderChanges = Counter.builder("tidemark.leader.changes")
-                .description("Leader changes seen by this node, including its own elections")
+                .description(
+                        "Number of times that this node has seen a new leader, including the times when this node itself became the leader.")
                 .register(registry);
     }
 

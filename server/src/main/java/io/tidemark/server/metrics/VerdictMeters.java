@@ -31,19 +31,30 @@ final class VerdictMeters {
         this.registry = registry;
         this.members = members;
         this.isProtected = MultiGauge.builder("tidemark.broker.protected")
-                .description("1 if the broker's next failover is protected")
+                .description(
+                        "1 if the broker's state is `PROTECTED`, which means that consumers would keep their progress if the master failed now. "
+                                + "Otherwise 0.")
                 .register(registry);
         this.verdict = MultiGauge.builder("tidemark.broker.verdict")
-                .description("1, with the broker's verdict and the kind of its cause as labels")
+                .description(
+                        "Always 1. The label `verdict` is the broker's state: `PROTECTED`, `UNPROTECTED` or `UNKNOWN`. A broker that is `OBSERVING` or"
+                                + " `NOT COVERED` is labelled `UNPROTECTED`. If the broker is not protected, the label `kind` holds a code that says why.")
                 .register(registry);
         this.observing = MultiGauge.builder("tidemark.broker.observing")
-                .description("1 if all of the broker's members only observe")
+                .description(
+                        "1 if the broker's master and slaves all run in observe mode. The gauge ignores a master or slave whose mode Tidemark does not"
+                                + " know.")
                 .register(registry);
         this.repeats = MultiGauge.builder("tidemark.broker.failover.repeats")
-                .description("Messages that a failover would repeat now, with and without Tidemark")
+                .description(
+                        "Estimated number of messages that consumers would get again if the master failed now. The estimate assumes that all consumers"
+                                + " restart or rebalance. The series labelled `tidemark=\"with\"` assumes Tidemark's protection, and `tidemark=\"without\"` "
+                                + "assumes none. If Tidemark cannot make an estimate, that estimate's series is absent.")
                 .register(registry);
         this.behind = MultiGauge.builder("tidemark.broker.standby.behind")
-                .description("How far the broker's slowest standby is behind")
+                .description(
+                        "How many seconds the broker's slowest slave is behind in copying Tidemark's offsets for a failover. The series is absent if "
+                                + "Tidemark does not know how far behind the slaves are.")
                 .baseUnit("seconds")
                 .register(registry);
     }
@@ -74,18 +85,23 @@ final class VerdictMeters {
             for (String outcome : TakeoverNote.OUTCOMES) {
                 current.add(raise(
                         Counter.builder("tidemark.broker.takeovers")
-                                .description("Promotions and restarts of the broker's master")
+                                .description(
+                                        "Number of times that the broker has failed over, or that its master has restarted. The label `outcome` says whether consumers"
+                                                + " kept their progress. Every running node counts each failover or restart, so aggregate the nodes with `max`, not with `sum`.")
                                 .tags("broker", broker, "outcome", outcome),
                         totals.byOutcome().getOrDefault(outcome, 0L)));
             }
             current.add(raise(
                     Counter.builder("tidemark.broker.repeats.avoided")
-                            .description("Messages that the broker's takeovers would have repeated without Tidemark")
+                            .description(
+                                    "Number of repeated messages that Tidemark has prevented in the broker's failovers and restarts.")
                             .tags("broker", broker),
                     totals.avoided()));
             current.add(raise(
                     Counter.builder("tidemark.broker.skips.avoided")
-                            .description("Messages that consumers would have skipped after the broker's takeovers")
+                            .description(
+                                    "Number of messages that Tidemark has saved from being skipped. Without Tidemark, a consumer that keeps running through a "
+                                            + "failover can skip messages.")
                             .tags("broker", broker),
                     totals.skipsAvoided()));
         });

@@ -14,6 +14,13 @@ import java.util.Set;
  * clock. Not thread-safe.
  */
 final class Neighbourhood {
+    /*
+     * Each member asks each of its name servers for the brokers of its RocketMQ cluster every 15 s, and its reports name them, in turns if
+     * there are many. For two minutes after that, a node lists such a broker with the kind not-covered, unless it has a claim or a
+     * reporting member. It counts as observing while only observers name it. After RETIRE_MEMBERS for it, retiredBrokers has its name, in
+     * a list with commas. Each member then adds it to its file tidemark.retired, and reports it as retired.
+     */
+
     /** A member of a large cluster takes several reports to name all brokers. */
     private static final long KEPT_MILLIS = 120_000;
 

@@ -15,6 +15,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The latest report of each member of one broker. Times are from a monotonic clock. Not thread-safe. */
 final class Roster {
+    /*
+     * Nodes remember the members that have stopped reporting. Each member also remembers its lost replication connections, in the file
+     * tidemark.peers in storePathRootDir. So a restart of the nodes or the master does not hide a vanished slave.
+     *
+     * A member that appears after another has fallen silent takes that one's place, as a pod does at a new address. If the new one started
+     * first, or there is none, retire the old one.
+     *
+     * RETIRE_MEMBERS makes the nodes drop the broker's lost members. From then on, retiredMillis is the time since that request instead of
+     * -1, and each member forgets the connections that it had lost by then. If a node was cut off or a member was down, the request may
+     * have to be repeated. With DLedger, also remove the member from dLegerPeers.
+     */
+
     static final int MEMBERS_MAX = 16;
 
     /** What a report counts for in addition to its body. */

@@ -14,6 +14,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.verdict.BrokerMembers;
 import io.tidemark.server.verdict.MemberReports;
 import io.tidemark.table.Claimant;
+import io.tidemark.testkit.ReferencePage;
 import io.tidemark.testkit.cluster.EndedProgram;
 import io.tidemark.testkit.cluster.InstalledProgram;
 import java.io.IOException;
@@ -42,16 +43,17 @@ class MonitoringFilesTest {
     private static final Path MONITORING = Path.of("..", "conf", "monitoring");
     private static final Path DOCUMENT = Path.of("..", "docs", "reference", "metrics.md");
 
-    private static final Path RUNBOOKS = Path.of("..", "docs", "operating", "alerts.md");
+    private static final Path RUNBOOKS = Path.of("..", "docs", "operating", "troubleshooting.md");
     private static final List<Path> MISSING_DATA = List.of(
             Path.of("src/test/resources/alerts-missing-data-test.yml"),
             Path.of("src/test/resources/alerts-missing-backup-test.yml"));
 
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
-    private static final Pattern ALERT_SECTION = Pattern.compile("^## (Tidemark\\w+)$", Pattern.MULTILINE);
+    private static final Pattern ALERT_SECTION = Pattern.compile("^### (Tidemark\\w+)$", Pattern.MULTILINE);
     private static final Pattern LABEL_LIST = Pattern.compile("\\b(?:by|on) \\(([^)]*)\\)");
     private static final Pattern ROW = Pattern.compile("^\\| `([a-z0-9_]+)`", Pattern.MULTILINE);
     private static final Pattern TYPE = Pattern.compile("^# TYPE ([a-z0-9_]+) ", Pattern.MULTILINE);
+    private static final Pattern HELP = Pattern.compile("# HELP (tidemark_\\w+) (.*)\n# TYPE \\1 (\\w+)");
     private static final Pattern USED = Pattern.compile("\\b((?:tidemark|jvm|process|system)_[a-z0-9_]+)\\b");
 
     /** The suffixes that Prometheus and Micrometer add to a histogram's name. */
@@ -90,7 +92,7 @@ class MonitoringFilesTest {
 
     @Test
     void metricsMatchTheirDocumentation() throws IOException {
-        Set<String> exported;
+        String scrape;
         try (FakeOffsetStore store = new FakeOffsetStore();
                 NodeMetrics metrics = new NodeMetrics(Duration.ZERO)) {
             metrics.watch(store, () -> true, () -> 0);
@@ -103,8 +105,18 @@ class MonitoringFilesTest {
             metrics.watchVerdicts(members);
             metrics.watchCertificates(() -> 0);
             LagSample groups = new LagSample(Map.of(GroupStatus.OK, 1L), 0, List.of(), List.of(), 1, 0);
-            exported = found(TYPE, metrics.scrape() + GroupMetrics.text(groups, new BrokerNames("")));
+            scrape = metrics.scrape() + GroupMetrics.text(groups, new BrokerNames(""));
         }
+        ReferencePage page = new ReferencePage("docs/reference/metrics.md");
+        page.setRows(
+                "# Metrics",
+                HELP.matcher(scrape)
+                        .results()
+                        .filter(metric -> !metric.group(1).endsWith("_max"))
+                        .collect(Collectors.toMap(
+                                metric -> metric.group(1), metric -> List.of(metric.group(3), metric.group(2)))));
+        page.requireCurrent();
+        Set<String> exported = found(TYPE, scrape);
         Set<String> documented = documented();
 
         assertThat(exported).allMatch(name -> documented.contains(name) || documented.contains(whole(name)));

@@ -123,7 +123,7 @@ class ServedRequestTest {
         return needs.stream().map(Need::toString).collect(Collectors.joining(", "));
     }
 
-    /** Checks the table "Requests" in docs/reference/permissions.md. */
+    /** Checks the table "Permissions of requests" in docs/operating/accounts.md. */
     @ParameterizedTest
     @EnumSource
     void everyRequestsPermissionIsDocumented(ServedRequest served) throws Exception {
@@ -131,7 +131,7 @@ class ServedRequestTest {
                 ? "any account"
                 : served.permission().name();
 
-        assertThat(Files.readAllLines(Path.of("..", "docs", "reference", "permissions.md")))
+        assertThat(Files.readAllLines(Path.of("..", "docs", "operating", "accounts.md")))
                 .filteredOn(line -> line.startsWith("| ") && line.contains("`" + served.name() + "`"))
                 .singleElement()
                 .asString()

@@ -10,6 +10,17 @@ import org.jspecify.annotations.Nullable;
 
 /** A command together with its {@link Author}, so that every node can record who made a change and why. */
 public record Authored(Author author, Command command) implements Command, Decided {
+    /*
+     *     kind                         0 = SET, 1 = RESET, 2 = IMPORT, 3 = DELETE, 4 = CLONE, 5 = UNDO, 6 = BOOKMARK,
+     *                                  7 = CLAIM, 8 = REWIND
+     *     accountLength, account       UTF-8, 0 to 256 characters; the length is in bytes
+     *     addressLength, address       the same
+     *     reasonLength, reason         the same
+     *     operation                    a random number that all entries of one operator's command share, or 0
+     *     undoes                       the revision that the entry undoes, or 0
+     *     type                         of the wrapped command, as in the frame; not 12
+     *     body                         of the wrapped command
+     */
 
     /** Maximum size of a text, in bytes: UTF-8 takes up to four per code point. */
     private static final int TEXT_BYTES_MAX = 4 * Author.TEXT_LENGTH_MAX;

@@ -22,6 +22,16 @@ import io.tidemark.table.BrokerRows;
  * </pre>
  */
 final class BrokerRowsCodec {
+    /*
+     *     brokerLength, broker
+     *     rows                         may be 0
+     *     positions                    total over all rows
+     *     for each row:
+     *       keyLength, key             topic@group, without the broker
+     *       replace                    0 or 1
+     *       rowPositions               may be 0
+     *       queueIdStep, offset        for each position, as in CommitOffsets
+     */
 
     /** Minimum size of a position: one byte each for {@code queueIdStep} and {@code offset}. */
     private static final int POSITION_BYTES_MIN = 2;

@@ -15,6 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClaimBroker(long timeMillis, String broker, long previousToken, Claimant claimant)
         implements BrokerCommand {
+    /*
+     * An empty broker name is the default broker.
+     *
+     *     brokerLength, broker
+     *     previousToken
+     *     epoch
+     *     ownerLength, owner           1 to 255 printable characters
+     *     session                      at least 1
+     *     acting                       0 or 1
+     */
 
     public ClaimBroker {
         Command.requireTime(timeMillis);

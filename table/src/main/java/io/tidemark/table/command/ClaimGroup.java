@@ -16,6 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClaimGroup(long timeMillis, String group, String scope, long previousToken, String owner, long session)
         implements Command, Decided {
+    /*
+     * ClaimGroup creates or replaces the claim of a group and scope. The new claim's token is the entry's index, and its sequence is 0. It
+     * follows the rules of group claims, and is rejected at a limit.
+     *
+     *     groupLength, group
+     *     scopeLength, scope           0 to 255 printable characters; claims with different scopes are independent
+     *     previousToken                0 if there is no claim
+     *     ownerLength, owner           1 to 255 printable characters
+     *     session                      at least 1
+     */
 
     /** @throws IllegalArgumentException if a value is invalid; the message names it */
     public ClaimGroup {

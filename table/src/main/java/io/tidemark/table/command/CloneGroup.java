@@ -14,6 +14,13 @@ import io.tidemark.table.RowSelection;
  * @param destination the group that receives the positions
  */
 public record CloneGroup(long timeMillis, RowSelection source, String destination) implements Command {
+    /*
+     * CloneGroup copies the selected rows to the destination group, replacing that group's rows for the same topic and broker. It skips
+     * the source group's retry and dead-letter topics (%RETRY%group, %DLQ%group).
+     *
+     *     topic, group, broker         as in DeleteOffsets; the group is not 0
+     *     destinationLength, destination
+     */
 
     /** @throws InvalidPositionException if the destination is not a valid group name, or equals the source group */
     public CloneGroup {

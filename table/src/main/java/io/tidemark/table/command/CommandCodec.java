@@ -18,9 +18,42 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * <p>Magic, version, type and the trailing checksum keep their places in every version, so that an older node can
- * distinguish a newer entry from a corrupt one. {@code docs/internals/log-format.md} has an annotated example.
+ * distinguish a newer entry from a corrupt one.
  */
 public final class CommandCodec {
+    /*
+     * Each Raft log entry contains one command, which is applied atomically. JRaft adds its own envelope, and StoredEntry adds a CRC32C
+     * over the data and the envelope. An entry is at most 1 MiB (1,048,576 bytes). The log also contains fenced and rejected commands,
+     * which change nothing.
+     *
+     * The frame has these fields, each with its size in bytes. Fixed-width numbers are big-endian.
+     *
+     * - magic (2): 54 4D, "TM"
+     * - version (1): 1
+     * - type (1): 1 = CommitOffsets, 2 = ResetOffsets, 3 = ReleaseOffsets, 4 = DeleteOffsets, 5 = CloneGroup, 6 = NoOp, 7 =
+     *   RaiseFormatLevel, 8 = ClaimBroker, 9 = ForgetBroker, 10 = WriteBrokerOffsets, 11 = AdvanceBrokerOffsets, 12 = Authored, 13 =
+     *   RestoreOffsets, 14 = CreateBookmark, 15 = DeleteBookmark, 16 = ClaimGroup, 17 = ReleaseGroupClaim, 18 = ConditionalCommit, 19 =
+     *   WriteBrokerOffsets of level 5, 20 = NoteBroker, 21 = WriteBrokerOffsets of an admin tool
+     * - timeMillis (8): the leader's clock when it created the command, milliseconds since the epoch, at least 0
+     * - body: by type
+     * - checksum (4): CRC32C (Castagnoli) over all bytes before it
+     *
+     * Any change needs a new version or type, at a new format level. The magic, version, type and trailing checksum keep their places in
+     * all future versions, and the maximum length stays the same. This lets an old node distinguish a newer entry from a corrupt one.
+     *
+     * In a body, numbers are varints and strings are ASCII. A varint has seven bits per byte, least significant first, with the high bit
+     * set if another byte follows. It has at most nine bytes (63 bits), and only its shortest encoding is valid.
+     *
+     * A reader checks, in this order:
+     *
+     * 1. The length is 8 to 1,048,576 bytes, and the magic and checksum are correct. Otherwise this node's copy is corrupt
+     *    (DamagedCommandException). The node stops; other nodes may have a good copy.
+     * 2. The version and type are known. Otherwise the entry is unknown (UnknownCommandException): a newer member wrote it. The node stops
+     *    and must be upgraded.
+     * 3. The body is valid: every count fits the remaining bytes (checked before allocating), every value is in range, names are valid,
+     *    and no bytes are left over. Otherwise the entry is also corrupt. No node proposes an entry with an invalid body, because the
+     *    proposer decodes each entry first.
+     */
 
     /** Maximum size of an encoded command, in bytes. */
     public static final int MAX_COMMAND_BYTES = 1 << 20;

@@ -14,6 +14,20 @@ import java.util.Map;
  * sorted by queue id, so that each row key is encoded and looked up only once.
  */
 public final class CommitOffsets implements Command {
+    /*
+     *     rows
+     *     positions                    total over all rows
+     *     for each row:
+     *       keyLength, key             ASCII: topic@group, or topic@group@broker for a broker other than the default
+     *       rowPositions               at least 1
+     *       for each position, in ascending order of the queue ids:
+     *         queueIdStep              the first queue id; afterwards queueId − (previous queue id) − 1
+     *         offset                   the next message to read
+     *
+     * A command sets at least one position. A row's key is at most 774 bytes and follows the rules for names. A queue id is at most
+     * 65,535, and an offset at most 2^63 − 1. A writer emits each row once. If a position appears twice, the later value wins.
+     * table/src/test/resources/golden/commit-offsets-v1.hex is an example.
+     */
 
     /** Maximum size of an encoded command without its rows, in bytes. */
     static final int FRAME_BYTES_MAX = CommandCodec.FRAME_BYTES + 2 * CommandCodec.SHORT_VARINT_BYTES_MAX;

@@ -23,6 +23,25 @@ public record ConditionalCommit(
         long timeMillis,
         List<ConditionalPosition> positions,
         @Nullable Fence fence) implements Command, Decided {
+    /*
+     *     hasFence                     0 or 1
+     *     only if hasFence is 1:
+     *       group, scope               as in ClaimGroup; all positions must be of this group
+     *       token, sequence
+     *     positions                    at least 1, each at most once
+     *     for each position:
+     *       keyLength, key             as in RestoreOffsets
+     *       queueId, offset
+     *       condition                  0: the stored offset equals `expected`; 1: the position does not exist;
+     *                                  2: it does not exist, or its offset is at most `offset`; 3: none
+     *       expected                   only if condition is 0
+     *
+     * The command is rejected by the first of these checks that fails. Otherwise the fence's sequence becomes the claim's.
+     *
+     * 1. A fence has the claim's token, and a sequence above the claim's.
+     * 2. No position is held.
+     * 3. Every position meets its condition.
+     */
 
     /** @throws IllegalArgumentException if there is no position, or one is repeated or is of another group */
     public ConditionalCommit {

@@ -15,6 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param group the group, or "" for all groups
  */
 public record CreateBookmark(long timeMillis, String name, String group) implements Command, Decided {
+    /*
+     * CreateBookmark stores the current offsets of one group, or of all groups, under a name. The bookmark gets its account and reason
+     * from the enclosing Authored. The command is rejected if the name is taken, or at a limit.
+     *
+     *     nameLength, name             1 to 127 characters of a-zA-Z0-9._:- ; the first is a letter or digit
+     *     groupLength, group           0: all groups
+     */
 
     /** @throws IllegalArgumentException if a name is invalid */
     public CreateBookmark {

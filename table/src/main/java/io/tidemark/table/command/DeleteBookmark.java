@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  *     command must not remove another group's bookmark that has taken the name since
  */
 public record DeleteBookmark(long timeMillis, String name, String group) implements Command, Decided {
+    /*
+     * DeleteBookmark has the fields of CreateBookmark. It is rejected unless a bookmark has this name and this group.
+     */
 
     /** @throws IllegalArgumentException if a name is invalid */
     public DeleteBookmark {

@@ -10,6 +10,13 @@ import io.tidemark.table.RowSelection;
  * @param rows the rows to remove
  */
 public record DeleteOffsets(long timeMillis, RowSelection rows) implements Command {
+    /*
+     * DeleteOffsets removes all positions of the rows that it selects. With any topic and all brokers, it also removes the group's claims.
+     *
+     *     topicLength, topic           0: any topic
+     *     groupLength, group           0: any group; topic and group cannot both be 0
+     *     brokerLength, broker         0: the default table; "*": all brokers
+     */
 
     public DeleteOffsets {
         Command.requireTime(timeMillis);

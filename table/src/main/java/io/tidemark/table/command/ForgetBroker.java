@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Removes a broker's claim and unseen changes, and keeps its positions. */
 public record ForgetBroker(long timeMillis, String broker) implements BrokerCommand {
+    /*
+     * ForgetBroker has only brokerLength, broker.
+     */
 
     public ForgetBroker {
         Command.requireTime(timeMillis);

@@ -5,6 +5,10 @@ import io.tidemark.table.OffsetEditor;
 
 /** A command that changes no position. The leader proposes it when it needs to advance the log. */
 public record NoOp(long timeMillis) implements Command {
+    /*
+     * NoOp has no body and changes nothing. A leader writes a NoOp when a membership change needs another entry to complete and the
+     * cluster is otherwise idle.
+     */
 
     public NoOp {
         Command.requireTime(timeMillis);

@@ -14,6 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param informational whether the note is only an event of the history, and leaves the claim unchanged
  */
 public record NoteBroker(String broker, StoredNotice notice, boolean informational) implements BrokerCommand {
+    /*
+     * NoteBroker replaces the notice in a broker's claim, and does nothing if there is no claim or informational is 1. The notice's time
+     * is the entry's timeMillis. Nodes wrap the command in an Authored of kind CLAIM.
+     *
+     *     brokerLength, broker
+     *     kindLength, kind             1 to 32 characters of a-z and -
+     *     textLength, text             1 to 1,000 printable characters
+     *     informational                0 or 1
+     */
 
     public NoteBroker {
         RowKey.requireBroker(broker);

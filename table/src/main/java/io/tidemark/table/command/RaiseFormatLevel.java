@@ -11,6 +11,10 @@ import io.tidemark.table.OffsetEditor;
  * @param formatLevel the new level
  */
 public record RaiseFormatLevel(long timeMillis, int formatLevel) implements Command {
+    /*
+     * RaiseFormatLevel has one varint, the cluster's new format level. If the level is higher than a reader supports, that reader treats
+     * the entry as unknown.
+     */
 
     public RaiseFormatLevel {
         Command.requireTime(timeMillis);

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Removes the {@link GroupClaim} that has this token. It succeeds if there is no claim, so it can be repeated. */
 public record ReleaseGroupClaim(long timeMillis, String group, String scope, long token) implements Command, Decided {
+    /*
+     * ReleaseGroupClaim has the group, the scope and token, and removes the claim. It is rejected if the claim has another token.
+     */
 
     /** @throws IllegalArgumentException if a value is invalid; the message names it */
     public ReleaseGroupClaim {

@@ -13,6 +13,15 @@ import java.util.List;
  * @param keys the positions to release, at least one
  */
 public record ReleaseOffsets(long timeMillis, List<PositionKey> keys) implements Command {
+    /*
+     * ReleaseOffsets releases held positions. It ignores positions that are not held or do not exist.
+     *
+     *     positions                    at least 1
+     *     for each run of positions in one row, until that count is reached:
+     *       keyLength, key             as in CommitOffsets; differs from the previous run's key
+     *       runPositions               at least 1
+     *       queueId                    one per position
+     */
 
     public ReleaseOffsets {
         Command.requireTime(timeMillis);

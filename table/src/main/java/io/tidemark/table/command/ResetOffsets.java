@@ -11,6 +11,10 @@ import io.tidemark.table.OffsetEditor;
  * @param positions the positions, their new offsets and the command's timestamp
  */
 public record ResetOffsets(CommitOffsets positions) implements Command {
+    /*
+     * ResetOffsets has the body of CommitOffsets. It sets the positions and marks them held. The leader proposes no commit to a held
+     * position until a ReleaseOffsets releases it.
+     */
 
     @Override
     public long timeMillis() {

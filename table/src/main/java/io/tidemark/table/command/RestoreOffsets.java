@@ -12,6 +12,17 @@ import java.util.TreeMap;
 
 /** Gives positions their earlier values, for an undo. It holds what it sets, like {@link ResetOffsets}. */
 public final class RestoreOffsets implements Command {
+    /*
+     * RestoreOffsets sets and holds positions like ResetOffsets, and can also remove single positions. For a claimed broker, a row that
+     * loses a position is an unseen change of the whole row.
+     *
+     *     positions                    at least 1
+     *     for each position, in ascending order of key and queue id:
+     *       keyLength, key             as in CommitOffsets; 0 if, and only if, the previous position has the same key
+     *       queueId
+     *       hasOffset                  0 or 1; 0 removes the position, if it exists
+     *       offset                     only if hasOffset is 1
+     */
 
     private final long timeMillis;
     private final SortedMap<PositionKey, Long> offsets;

@@ -17,6 +17,52 @@ import org.jspecify.annotations.Nullable;
  */
 public record WriteBrokerOffsets(
         long timeMillis, BrokerWrite write, @Nullable BrokerRows previous) implements BrokerCommand {
+    /*
+     * WRITE_BROKER_OFFSETS is one atomic log entry. It is fenced unless token is the current token and sequence is greater than the
+     * claim's. Sequence numbers may have gaps. A write may have no rows.
+     *
+     * 1. Unseen changes with a revision up to seen are dropped.
+     * 2. The rows are applied, and each written position is released if it was held. A position or row that still has an unseen change is
+     *    left unchanged, so a write in flight cannot undo a reset or revive a delete. A replace row is left unchanged as a whole if any of
+     *    its positions has an unseen change. A write that is behind leaves all rows unchanged.
+     * 3. With mark, the claim takes mark, skipped (0 if absent) and logPosition, and markEpoch becomes its epoch. Without mark, or if the
+     *    write is behind, logPosition can only rise and the other three stay.
+     *
+     * A write is behind if seen is below the revision of an overflow. It is also behind if seen is not below the write's own revision, as
+     * can happen after a restore. In that case, step 1 drops nothing.
+     *
+     * A write that leaves rows unchanged in step 2 still succeeds. The plug-in therefore sends confirm=true while a synchronous commit
+     * waits. The response has confirmed=true if the node has applied the write, the write was not behind, and the claim has no unseen
+     * change left. Without confirmed, which a node of 0.8.0 never sends, the plug-in reads the unseen changes, and reads back each row
+     * that they touch.
+     *
+     * ADVANCE_BROKER_OFFSETS carries the commits that a slave receives while its master is down. It is fenced unless token and sequence
+     * both equal the claim's, which shows that the master has not written since the slave read the claim. It creates positions and moves
+     * them forward. It ignores smaller offsets, held positions, replace, and rows with an unseen delete or clone. It does not change the
+     * claim's fields.
+     *
+     * To release a reset that a consumer has taken from it, the slave first sends WRITE_BROKER_OFFSETS with the claim's token, its next
+     * sequence, seen=0 and the reset's offset. That write is fenced if the master has returned, and leaves an unseen change alone. The
+     * broker counts as attached for 10 s after it.
+     *
+     * With mayWait=true, a small write may wait up to 5 ms, or 20 ms at a large site, to be replicated together with those of other
+     * brokers. A response has follower=true if the node is not the leader; writes cost less at the leader.
+     *
+     * Layout of type 10, and of AdvanceBrokerOffsets:
+     *
+     * WriteBrokerOffsets has token, sequence, seen, logPosition and hasMark (0 or 1), then mark and skipped if hasMark is 1, and then the
+     * rows of BrokerRowsCodec. AdvanceBrokerOffsets has token, sequence and the rows.
+     *
+     * WriteBrokerOffsets of level 5 has the body of WriteBrokerOffsets, with two more fields before the rows. A write that has no lineage
+     * and is not observing has type 10 at every level.
+     *
+     *     observing                    0 or 1
+     *     lineageLength, lineage       up to 1,024 printable characters; empty only if observing is 1
+     *
+     * WriteBrokerOffsets of an admin tool has that body, in which the lineage may always be empty, followed by a second list of rows of
+     * the same broker: the previous offsets. Only the history reads them. Nodes wrap the command in an Authored of kind RESET, CLONE,
+     * DELETE or REWIND.
+     */
 
     /** @throws IllegalArgumentException if the previous offsets are those of another broker */
     public WriteBrokerOffsets {

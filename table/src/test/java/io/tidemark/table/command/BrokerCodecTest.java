@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The bytes of the commands of brokers, as {@code docs/internals/log-format.md} describes them. */
+/** The bytes of the commands of brokers, as their classes describe them. */
 class BrokerCodecTest {
 
     private static final long TIME = 1_700_000_000_123L;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of {@code docs/internals/broker-protocol.md} for one broker, on plain maps. Has no overflow. */
+/** The rules of {@link WriteBrokerOffsets} and the other commands of brokers, for one broker, on plain maps. Has no overflow. */
 final class ClaimModel {
 
     record Value(long offset, boolean held) {}

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The bytes of the commands of format level 4, as {@code docs/internals/log-format.md} describes them. */
+/** The bytes of the commands of format level 4, as their classes describe them. */
 class HistoryCodecTest {
 
     private static final long TIME = 1_700_000_000_123L;

@@ -24,6 +24,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages of a DLedger member's log that belong in its queues: those that are committed and not deleted. Thread-safe. */
 final class DledgerStore {
+    /*
+     * tidemark.deleted has a line TOPIC POSITION HASH for each topic that was deleted on a DLedger member: the end of the log at that
+     * time, and a hash of the 128 bytes before it.
+     *
+     * tidemark.checked is lock=MILLIS queues=BYTES while a DLedger member finds its queues intact: that file's time, and their size. If
+     * both still match, a clean start scans only the log beyond the queues.
+     */
+
     /** Less than the smallest entry of the log. */
     private static final int HASHED_BYTES = 128;
 

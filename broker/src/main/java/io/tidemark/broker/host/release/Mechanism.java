@@ -3,7 +3,7 @@ package io.tidemark.broker.host.release;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A part of the plug-in that needs symbols of RocketMQ. docs/reference/rocketmq-releases.md lists them by release. */
+/** A part of the plug-in that needs symbols of RocketMQ. docs/reference/inside-the-broker.md lists them by release. */
 public enum Mechanism {
     DLEDGER("DLedger", "4.5.2", "FollowerCopies"),
     QUEUE_REPAIR("queue repair", "5.2.0", "/dledger/"),

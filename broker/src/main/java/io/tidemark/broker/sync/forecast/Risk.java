@@ -4,7 +4,7 @@ import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.wire.Diagnosis;
 import io.tidemark.broker.wire.Forecast;
 
-/** Why a member may not protect its consumers in the next failure. docs/reference/codes.md explains each. */
+/** Why a member may not protect its consumers in the next failure. */
 public enum Risk {
     STARTING(
             Forecast.Outcome.UNKNOWN,
@@ -19,7 +19,7 @@ public enum Risk {
             "The broker has messages, but Tidemark's offsets refer to an empty commit log",
             "This ends a second after the master's first message. If it lasts, check that the master has the right store."),
     OLD_FORMAT(
-            "Tidemark's offsets were written below format level 5 or by the 0.2.0 jar, so the broker would use its own",
+            "Tidemark's offsets were stored in an old format, so the broker would use its own",
             "This ends when a master has written all of its offsets to nodes of this release."),
     FAILED(
             "The plug-in has an internal error",
@@ -58,8 +58,8 @@ public enum Risk {
                     + " consumerOffset.json and consumerOffset.json.bak, and start it.");
 
     final Forecast.Outcome outcome;
-    final String cause;
-    final String remedy;
+    public final String cause;
+    public final String remedy;
 
     Risk(String cause, String remedy) {
         this(Forecast.Outcome.UNPROTECTED, cause, remedy);

@@ -15,10 +15,31 @@ import java.util.Map;
 import java.util.zip.CRC32;
 
 /**
- * The codec of one standby file, whose layout is in docs/internals/standby-file.md. Each record's checksum also covers all earlier
+ * The codec of one standby file. Each record's checksum also covers all earlier
  * records, so a reader accepts only a prefix of a file that one writer has made. Not thread-safe.
  */
 final class JournalCodec {
+    /*
+     * The file is a sequence of records. The first has all rows. Each later one has the whole content of the rows that have changed, where
+     * a row without positions was deleted. Integers are big-endian. A string is a 16-bit length and that many bytes of modified UTF-8, as
+     * Java's DataOutput.writeUTF writes it.
+     *
+     * A record has these fields, each with its size in bytes:
+     * - 4: TMS and the version, 1
+     * - 4: the length of the body
+     * - 4: the CRC32 of the bodies of all records up to and including this one
+     *
+     * Its body follows:
+     * - 8: Tidemark's revision
+     * - 9 × 8: the claim: token, epoch, session, sequence, idle time in ms, mark, the mark's epoch, log position, skipped positions
+     * - string: the claim's owner
+     * - 1: 1 if the owner is an acting slave
+     * - string: the lineage, as the master wrote it
+     * - 4: the number of rows
+     * - string, 4: per row: topic@group, and the number of its positions
+     * - 4, 8, 1: per position of that row, by ascending queue id: the queue id, the offset, and 1 if it is held
+     */
+
     /** "TMS" and the version. */
     private static final int MAGIC = 0x544d5301;
 

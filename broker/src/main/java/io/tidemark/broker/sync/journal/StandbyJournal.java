@@ -25,6 +25,21 @@ import org.jspecify.annotations.Nullable;
  * has witnessed is not recorded, because it holds only for the table in that process's memory.
  */
 public final class StandbyJournal {
+    /*
+     * The file needs no backup, and may be deleted at any time. It is used at these moments:
+     * - the slave's log proves a new state: appends a record with the changed rows. It then pauses for 1 s per 64 kB written, and for at
+     *   most 5 s
+     * - the slave's first state, or the appended records exceed both 1 MiB and the first record: writes all rows to tidemark.standby.tmp,
+     *   and renames that file
+     * - a clean stop: records the last state without a pause
+     * - a start: reads up to the first incomplete or corrupt record, and keeps the newest state whose checkpoint the log has
+     * - a start with offsets that were lost, edited, or written without the jar: ignores the file
+     * - the broker is master, and has merged Tidemark's offsets: deletes the file
+     *
+     * The file is never forced to disk, so a power cut can leave an older state or none. A state from the file needs the same proof as one
+     * from Tidemark. An old, copied or foreign file can therefore not replace a later offset. A file above 256 MiB is ignored.
+     */
+
     /** The pause after a write, per byte. It keeps the writes at 64 kB/s, and combines the changes of a busy broker. */
     private static final long PAUSE_NANOS_PER_BYTE = TimeUnit.SECONDS.toNanos(1) / 64_000;
 

@@ -16,9 +16,34 @@ import java.util.stream.Collectors;
 
 /**
  * What a master stores with its offsets in Tidemark: the log that they refer to, and the tables that they descend from.
- * Tidemark keeps it as text, whose syntax is in docs/internals/broker-plugin.md. Immutable.
+ * Tidemark keeps it as text. Immutable.
  */
 public final class Lineage {
+    /*
+     * A lineage is one line. Numbers are in base 36, each list item ends with a comma, and a reader ignores further fields.
+     *
+     *     1 cluster=NAME store=ID:SAVES seen=REVISION pop=0|1 log=POSITION:DIGEST,... table=BRANCH:MARK,... delay=LEVEL:OFFSET,... stamps=BUCKET:STAMP,... deleted=POSITION own=NAME:NUMBER:NUMBER,... modes=DIGEST polls=1 topics=POSITION,HASH:POSITION,... rejected=HASH,...
+     *
+     * seen is the revision of the last reset that the offsets include, and pop is 1 if they depend on the master's local POP records. log
+     * is empty while Tidemark has offsets of two logs or of a deleted topic, and table while it has offsets of two unrelated tables.
+     * deleted is the end of the log when a topic was last deleted, if one was. delay is optional, and has as many levels as fit in 1,024
+     * characters. own has the cursors that fit after all other fields. stamps follows delay if it still fits. Each of its items holds up
+     * to the next item's bucket, and the stamp 0 agrees with none. A row's bucket is the top five bits of the 32-bit product of its name's
+     * String.hashCode and 0x9e3779b9.
+     *
+     * modes is present if any row is set to POP. Each such row adds 1 and the unsigned 32 bits of 31 * topic.hashCode() +
+     * group.hashCode(). polls=1 says that the master ends its long polls when it is deposed.
+     *
+     * topics and rejected are present only if they fit, and a HASH is the unsigned String.hashCode of a name. topics has the last position
+     * at which any topic may have been deleted, and then up to eight later deletions. Without it, deleted counts for every topic. A slave
+     * passes on no commit that passes a message from before the deletion of its topic, because the slave can still have that topic's old
+     * queues. tidemark.started has no names, so a store's earlier deletions count for every topic unless that store wrote the lineage,
+     * with a checkpoint beyond them.
+     *
+     * rejected lists the groups with positions that Tidemark has rejected, if there are at most nine. A successor does not take the
+     * absence of their rows for a delete. Without the field, that holds for all groups while the claim has skipped.
+     */
+
     private static final int LENGTH_MAX = 1_024;
     private static final int VERSIONS_MAX = 6;
     private static final int CLUSTER_LENGTH_MAX = 127;

@@ -4,8 +4,23 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The format of the {@link TableMark}'s row, whose queue ids are fields. docs/internals/broker-plugin.md has the layout. */
+/** The format of the {@link TableMark}'s row, whose queue ids are fields. */
 final class MarkRow {
+    /*
+     * The row TIDEMARK_MARK@CID_RMQ_SYS_TIDEMARK uses its queue ids as fields, and is replaced as a whole. A row that an older jar has
+     * stored has only the fields 0 and 1, or 0 to 6.
+     *
+     * - 0, 1: the mark; 1 once the table has been merged
+     * - 2, 3: the branch; a copy of the mark, without which the branch is unknown
+     * - 4: the store id
+     * - 5: flags: 1, started without offsets; 2, branched without a merge; 4, changed on a slave; 8, stopped or saved; 16, branched while
+     *   untrusted; bit 16 + N, bucket N has an unsent reset
+     * - 6: seen
+     * - 7: a copy of the branch, without which the following fields are unknown
+     * - 8, 9: the mark and branch of the earliest version that includes all of the table's other resets
+     * - 16 to 47: the stamps
+     */
+
     // A plug-in without lineages knows only the first two.
     static final int MARK = 0;
     private static final int MERGED = 1;

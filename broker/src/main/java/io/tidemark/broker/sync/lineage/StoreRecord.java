@@ -24,6 +24,28 @@ import org.jspecify.annotations.Nullable;
  * dies. A delay file is recognized by its offsets, which only an operator lowers. Thread-safe; the methods that write wait for the disk.
  */
 public final class StoreRecord {
+    /*
+     * tidemark.started is version=1 id=N saves=N mark=N file=N backup=N delayFile=N delayBackup=N deleted=N, followed by the optional
+     * fields below and padded to 256 bytes. deleted is the end of the log when a topic was last deleted; no earlier checkpoint is
+     * published. After a replaced delay file, its digests match no file until Tidemark has the new offsets. The plug-in forces the record
+     * and each saved file to disk.
+     *
+     * - next, the digest of the rows that the broker is saving, recorded before it writes them: A loaded table with that digest is the
+     *   broker's own, whenever the process died
+     * - changed, the offset file's inode change time before that save: The previous save counts only while it is untouched. Otherwise it
+     *   was put back
+     * - delivered, the sum of the delay file's offsets: An unrecorded delay file is the broker's own unless its sum is lower
+     * - unmerged=1, from the start of a master's term until it has published its merge: No checkpoint covers what this master stored
+     *   meanwhile, and its slave may have other messages at those offsets. The next merge therefore takes a slave's commits only up to the
+     *   last checkpoint
+     * - slave=1, from the start of a slave's term until the broker has published a merge: Likewise, because the log's tail may come from
+     *   another master
+     *
+     * A second line of 256 bytes is lock=N written=MILLIS. RocketMQ writes the file lock at every start, so its time names that start, and
+     * the plug-in records the name within 10 ms. Another name shows a start without the jar. It counts only if the record's own file time
+     * is still written, because a plain copy of the store changes all times.
+     */
+
     private static final Pattern TEXT = Pattern.compile("version=1( [a-zA-Z]+=[0-9]{1,18}){8,}");
 
     /** Is recorded in place of a digest, and equals none. */

@@ -1,6 +1,6 @@
 package io.tidemark.broker.sync.report;
 
-/** The events that an operator must learn of, each with its cause and remedy. docs/reference/codes.md explains each. */
+/** The events that an operator must learn of, each with its cause and remedy. */
 public enum Notice {
     OTHER_LOG("the broker keeps its own offsets, because Tidemark's refer to another message log. If the store is the"
             + " wrong one or is not mounted, stop the broker and start it on the right store; if the old log is lost for"
@@ -23,8 +23,9 @@ public enum Notice {
     UNCOPIED(
             "the broker keeps its own offsets for some rows, because it had not copied a new topic, group or consume mode from the"
                     + " previous master. Repeat those changes of the last minute on this broker"),
-    OLD_FORMAT("the broker keeps its own offsets, because Tidemark's were written below format level 5 or by the 0.2.0"
-            + " jar, and nothing proves their log. Upgrade all jars and nodes, and run: tidemark cluster upgrade"),
+    OLD_FORMAT(
+            "the broker keeps its own offsets, because Tidemark's were stored in an old format,"
+                    + " and nothing proves their log. This ends when a master has written all of its offsets to nodes of this release"),
     NAME_CLASH(
             "the broker does not use Tidemark, because a broker with another message log has the same brokerName. Give"
                     + " each RocketMQ cluster its own broker names or its own Tidemark cluster; if the other broker is gone for"
@@ -58,7 +59,8 @@ public enum Notice {
     FAILED("the plug-in has an internal error, and the broker uses its own offsets meanwhile. The broker's log has the"
             + " stack trace; restart the broker if the error persists");
 
-    final String text;
+    /** The first sentence says what has happened, and the rest what to do. */
+    public final String text;
 
     Notice(String text) {
         this.text = text;

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects the offsets that groups have skipped, for the notes in docs/internals/verdict-protocol.md. Not thread-safe. */
+/** Collects the offsets that groups have skipped, for the notes in the server's {@code TakeoverNote}. Not thread-safe. */
 public final class SkippedRanges {
     public static final String KIND = "skipped";
 

@@ -15,13 +15,40 @@ public final class Status {
     public static final long DETACHED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     public enum State {
-        /** The broker is starting, or is a new master that has not merged Tidemark's offsets yet. */
+        /**
+         * The replica is starting, or is a new master that has not read its offsets from Tidemark yet. In the full mode, consumers that
+         * ask for their offsets wait during this state, for up to 2 s.
+         *
+         * <p>If the state persists, check that the replica can connect to Tidemark's nodes and to RocketMQ's controller, if you use one.
+         */
         LOADING,
+        /**
+         * The replica is the master, and sends its offsets to Tidemark.
+         *
+         * <p>Nothing.
+         */
         ATTACHED,
-        /** Tidemark is unreachable or rejects the plug-in's requests. */
+        /**
+         * The master's requests to Tidemark have failed for 3 s, or the plug-in has an internal error. Consumers keep consuming, but
+         * their new offsets do not reach Tidemark, so a failover can repeat messages as on stock. Just after the master's start or
+         * promotion, consumers may pause until they get their offsets.
+         *
+         * <p>Read {@code tidemarkCause}, and test the connection from the broker's host. See "Test a broker's host".
+         */
         DETACHED,
-        /** Another broker holds the claim. */
+        /**
+         * The replica acts as master, but another master has the "claim", the right to write this broker's offsets to Tidemark. The
+         * replica keeps serving its consumers, but their offsets do not reach Tidemark. An observing master is also {@code FENCED} when
+         * it has the notice {@code foreign-offsets}.
+         *
+         * <p>Leave only one master. See "Fix a fenced master".
+         */
         FENCED,
+        /**
+         * The replica is a slave. A slave has this state even while it cannot reach Tidemark.
+         *
+         * <p>Run {@code tidemark brokers check} to see whether a failover to this slave would be protected.
+         */
         SLAVE
     }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a queue report that lists everything to which an offset on the broker can refer. The layout is in
- * docs/internals/broker-protocol.md.
+ * {@link QueueDetails}.
  *
  * @param queues the number of queues of each topic
  * @param groups null if the broker creates a group when its first consumer connects

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The optional part of a queue report. It is encoded as the name of the report's first topic.
- * The layout is in docs/internals/broker-protocol.md.
  *
  * @param truncated whether the broker left out groups or rows. Otherwise, the values of those that are absent are 0
  * @param readable the number of readable queues of each topic that also has unreadable queues in the report
@@ -34,6 +33,75 @@ public record QueueDetails(
         @Nullable QueueTurns turns,
         Map<String, List<Reset>> resets,
         @Nullable BrokerCatalog catalog) {
+    /*
+     * If the first topic's name begins with @, that topic has no queues and its name holds the details. A report with details lists every
+     * readable queue of its topics.
+     *
+     *     uint8   '@'
+     *     uint8   flags                  bit 0: groups or rows were left out; otherwise those that are absent have 0
+     *     varint  t                      number of topics that also have unreadable queues in the report
+     *       varint n, byte[n]            each: the name
+     *       varint readable              the number of readable queues
+     *     varint  g                      number of groups
+     *       varint n, byte[n]            each: the name
+     *       varint consumers + 1         connected consumers; 0: unknown
+     *       varint deadLetters           the sum of the ends of its dead-letter queues
+     *       varint deadLettersPerMinute
+     *     varint  c                      number of clients
+     *       varint n, byte[n]            each: the id, then the address; at most 255 characters, and empty if unknown
+     *       varint n, byte[n]
+     *     varint  r                      number of rows
+     *       varint n, byte[n]            each: topic@group
+     *       varint p                     number of positions
+     *         varint queueId             each, in ascending order
+     *         varint expired             messages that were deleted unread
+     *         varint client + 1          index of the client that has the queue; 0: unknown
+     *     varint  k                      number of rows with causes; may be left out if the rest is too
+     *       varint n, byte[n]            each: topic@group, in which the group may have no offset
+     *       varint q                     number of queues
+     *         varint queueId             each, in ascending order
+     *         varint cause               1 mixed-subscriptions, 2 duplicate-client-ids, 3 never-read, 4 reset-waiting,
+     *                                    5 unsubscribed, 6 removed-queue, 8 group-missing, 9 paused, 10 read-forbidden,
+     *                                    11 broadcasting, 12 reset-lost, 13 stale-lock, 14 a followed reset, which is no cause;
+     *                                    4, 12 and 14 also for a queue without lag; nodes ignore other values
+     *     varint  d                      number of rows with reads; may be left out if the rest is too
+     *       varint n, byte[n]            each: topic@group
+     *       varint q                     number of queues
+     *         varint queueId             each, in ascending order
+     *         varint pulled              the offset after the last pulled message
+     *         varint kind                0: a pull consumer; 1: a blocked push consumer; 2: a blocked ordered consumer
+     *     varint  f                      number of rows whose consumers have different filters
+     *       varint n, byte[n]            each: topic@group
+     *       varint q                     number of filters, at most 16
+     *         varint n, byte[n]          each: at most 255 characters
+     *     varint  u                      number of rows with turns; may be left out if the rest is too
+     *       varint n, byte[n]            each: topic@group
+     *       varint q                     number of queues in which a message has waited for 20 s at a running consumer
+     *         varint queueId             each, in ascending order
+     *         varint flags               bit 0: the consumer has begun that message
+     *         varint queuedMillis        for how long the message has been both the queue's first and in that consumer's hands
+     *     varint  w                      number of groups with consumers that have finished a message of a backlog in the last 30 s
+     *       varint n, byte[n]            each: the name
+     *       varint c                     number of those consumers
+     *         varint n, byte[n]          each: the client id; at most 255 characters, and empty behind a proxy
+     *         varint queuedMillis        the longest time since that message can have begun to wait for the consumer's threads
+     *     varint  flags                  bit 0: useServerSideResetOffset
+     *     varint  r                      number of rows with resets; may be left out if the rest is too
+     *       varint n, byte[n]            each: topic@group
+     *       varint q                     number of queues with a reset
+     *         varint queueId             each, in ascending order
+     *         varint observation         the number of a ResetObservation; decoders ignore one that they do not know
+     *         varint target
+     *         varint offset + 1          the consumer's own offset, or the group's before the reset; 0 if it is unknown
+     *     varint  t                      number of all the broker's topics; left out with the rest if the lists do not fit, and by 0.8.0
+     *       varint n, byte[n]            each: the name
+     *       varint q                     number of queues
+     *     varint  listsGroups            0 if the broker creates a group for any consumer
+     *     varint  g                      number of all the broker's groups; only if listsGroups is 1
+     *       varint n, byte[n]            each: the name
+     *     ...                            decoders skip the rest of the name
+     */
+
     /** The first byte. No topic in a row's key can contain it. */
     static final char MARK = '@';
 

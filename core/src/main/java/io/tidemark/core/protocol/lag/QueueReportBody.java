@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The binary body of {@code REPORT_QUEUES}: a broker's queues, and its positions that have lag. The layout is in
- * docs/internals/broker-protocol.md. Names are not validated, because they serve only as lookup keys.
+ * The binary body of {@code REPORT_QUEUES}: a broker's queues, and its positions that have lag.
+ * Names are not validated, because they serve only as lookup keys.
  *
  * @param truncated whether the broker left out topics or rows to stay within the limits
  * @param topics each topic's queues, in ascending order of queue id
@@ -21,6 +21,31 @@ public record QueueReportBody(
         Map<String, List<Queue>> topics,
         Map<String, LaggingRow> rows,
         @Nullable QueueDetails details) {
+    /*
+     *     uint8   version = 1
+     *     uint8   flags                  bit 0: topics or rows were left out
+     *     varint  t                      number of topics in which any group has a position
+     *       varint n, byte[n]            each: the name
+     *       varint q                     number of queues
+     *         varint queueId             each, in ascending order; below 65,536
+     *         varint start, end          the oldest message's offset, and the offset after the newest
+     *     varint  r                      number of rows that have lag
+     *       varint n, byte[n]            each: topic@group
+     *       varint activeMillis + 1      for how long consumers have been seen running; 0: none is
+     *       varint b                     number of backlogs, which are positions with lag
+     *         varint queueId             each, in ascending order
+     *         varint offset              0 if the group has none in this readable queue
+     *         uint8  flags               bit 0: rewound; bit 1: the filter matches no unconsumed message
+     *         varint ageMillis + 1       age of the oldest unconsumed message; 0: unknown
+     *         varint waitingMillis       for how long a message has waited at this offset
+     *         varint earlierLag          the lag 30 to 60 s ago; 0 if the position has caught up since
+     *         varint consumed            how far the offset has moved since then
+     *
+     * In this example, queue 0 of topic t holds offsets 5 to 299, and group g has waited at 100 for 30 s:
+     *
+     *     0100 01 0174 01 00 05 ac02 01 03744067 a19c01 01 00 64 01 00 b0ea01 32 07
+     */
+
     /** Maximum size of the body. */
     public static final int BYTES_MAX = 4 << 20;
 

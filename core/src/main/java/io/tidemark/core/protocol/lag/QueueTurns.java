@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * The part of a queue report that tells a queue which waits for a thread of its consumer from one that is blocked. The layout is in
- * docs/internals/broker-protocol.md.
+ * {@link QueueDetails}.
  *
  * @param rows by {@code topic@group}, each in ascending order of queue id
  * @param workers by group

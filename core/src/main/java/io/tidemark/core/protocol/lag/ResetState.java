@@ -8,15 +8,21 @@ import org.jspecify.annotations.Nullable;
  * and the client's API carry the {@link #token}, so that later versions can add states.
  */
 public enum ResetState {
+    /** A consumer has not continued from the new offset yet. Do not reset again. */
     WAITING(LagCause.RESET_WAITING.code()),
+    /**
+     * A consumer has not used the new offset, and has continued from where it was or from an offset that its application chose. The state
+     * is shown for an hour.
+     */
     LOST(LagCause.RESET_LOST.code()),
-    /** No cause has this code. */
-    FOLLOWED(14),
-    /** An application has pulled from the new offset, and has then jumped to one of its own. Only an observation gives this state. */
+    /** A consumer has continued from the new offset. The state is shown for 10 minutes. */
+    FOLLOWED(14), // no cause has this code
+    /** An application has pulled from the new offset, and has then called {@code seek} to go elsewhere. */
     CHOSEN(-1),
-    /** The broker cannot tell whether the consumer has jumped to the new offset. Only an observation gives this state. */
+    /** The broker cannot tell how a consumer has come to the new offset, or whether all consumers have. */
     UNVERIFIED(-1);
 
+    /** -1 for a state that only an observation gives. */
     private final int code;
 
     ResetState(int code) {

@@ -1,7 +1,7 @@
 package io.tidemark.core.protocol.verdict;
 
 /**
- * What a broker's note says about a promotion or restart; docs/internals/verdict-protocol.md has the texts.
+ * What a broker's note says about a promotion or restart; the server's {@code TakeoverNote} has the texts.
  *
  * @param event "promotion" or "restart"; "" for a later note about the consumers after one
  * @param master the address of the new master

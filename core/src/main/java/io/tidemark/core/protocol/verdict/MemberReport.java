@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of {@code REPORT_MEMBER}: one master's or slave's state. docs/internals/verdict-protocol.md has the layout.
+ * The body of {@code REPORT_MEMBER}: one master's or slave's state.
  *
  * @param address the address at which clients reach the member; identifies it within its broker
  * @param session a random number that identifies the process
@@ -44,6 +44,47 @@ public record MemberReport(
         Map<String, Boolean> neighbours,
         @Nullable Running running,
         List<String> settings) {
+    /*
+     * A member is one process of a broker: a master or a slave. It reports every 3 s, when one of its replication connections changes, and
+     * when it stops. The node relays the report to the other nodes. Each keeps a member's latest report in memory, within limits. A report
+     * expires after 10 s.
+     *
+     *     uint8    version, 1
+     *     text     address: where clients reach the member; identifies it within its broker
+     *     varint   session: random for each process
+     *     varint   sequence: rises within the session
+     *     uint8    1 if the member is stopping
+     *     text     mode, pluginVersion, rocketMqVersion
+     *     varint   outcome of its forecast: 0 PROTECTED, 1 UNPROTECTED, 2 UNKNOWN
+     *     text     kind, cause, remedy, role
+     *     varint   token of the claim that it holds, or 0
+     *     varint   behindMillis, repeatsWithout, repeatsWith: each plus 1, or 0 if unknown
+     *     varint   number of groups that Tidemark cannot store, at most 16; for each:
+     *       text     name
+     *     text     link: a slave's end of its replication connection; empty without one
+     *     varint   number of peers, at most 16; for each:
+     *       text     link: the other end of a replication connection
+     *       uint8    1 if connected, 0 if lost
+     *       varint   milliseconds since it was connected or lost
+     *     varint   number of exceptions, at most 16, plus 1; 0 or absent if unknown; for each:
+     *       text     kind, description, remedy
+     *       varint   number of named groups, at most 16; for each:
+     *         text     name
+     *       varint   number of all its groups
+     *       varint   repeats plus 1, or 0 if unknown
+     *     varint   number of top groups, at most 16; absent if it would be 0, and nothing would follow; for each:
+     *       text     name
+     *       varint   its share of repeatsWithout
+     *     varint   number of other brokers in the RocketMQ cluster, at most 512; for each:
+     *       text     name
+     *       uint8    1 if it is retired
+     *     varint   the parts of repeatsWithout and repeatsWith that running consumers get too
+     *     varint   number of RocketMQ's settings that decide a loss or a skip's expiry, at most 16; for each:
+     *       text     name=value; timerMessages is no setting, but says whether the broker has had one
+     *
+     * A text is a varint length and printable ASCII: up to 1,000 characters for cause, description and remedy, 32 of a-z, 0-9 and - for
+     * kind, and otherwise 255. A report has at most 16 KiB. Nodes ignore bytes after the last field.
+     */
 
     private static final Uncovered PREVIOUS_SECRET = new Uncovered(
             Uncovered.PREVIOUS_SECRET,

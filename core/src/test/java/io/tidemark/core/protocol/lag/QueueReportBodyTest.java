@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class QueueReportBodyTest {
-    /** The example in docs/internals/broker-protocol.md. */
+    /** The example in {@link QueueReportBody}. */
     private static final String EXAMPLE = "0100 01 0174 01 00 05 ac02 01 03744067 a19c01 01 00 64 01 00 b0ea01 32 07";
 
     private static final QueueReportBody REPORT = new QueueReportBody(

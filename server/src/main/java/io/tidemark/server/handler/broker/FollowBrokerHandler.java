@@ -17,6 +17,24 @@ import java.time.Duration;
 
 /** Handles {@code FOLLOW_BROKER}: returns a broker's claim and its changed rows, and waits if neither has changed. */
 public final class FollowBrokerHandler implements RequestHandler {
+    /*
+     * A slave keeps a copy of its broker's rows with FOLLOW_BROKER. The response has the claim, and every row that any entry changed above
+     * since, all read at revision. Each row is a replace row with all its current positions and their held flags; a deleted row has no
+     * positions. The client passes revision as the next since.
+     *
+     * The node waits for up to waitMillis until a row has changed, or the claim was created, written under or forgotten. The wait has the
+     * limits of a watch, and ends in the same ways.
+     *
+     * Each node tracks the changed rows in its own memory, from a broker's first request until a minute after its last. The feed adds
+     * nothing to the log or the snapshot. A response has relist=true, the claim and no rows, and comes at once, if:
+     *
+     * - since is absent, or above the table's revision.
+     * - The node has not tracked all changes above since: it began later, loaded a snapshot, or reached a limit.
+     * - The rows have more than 262,144 positions, or do not fit in one frame.
+     *
+     * The client then reads all rows with LIST_BROKER_OFFSETS, and follows the same node from the revision of that relist response. The
+     * pages have different revisions, so the copy is consistent only after the next response without relist.
+     */
 
     private final OffsetStore store;
     private final BrokerNames brokers;

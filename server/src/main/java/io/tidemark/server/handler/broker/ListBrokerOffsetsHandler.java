@@ -26,6 +26,13 @@ import java.util.concurrent.Semaphore;
  * of a listing together make one pass over the table.
  */
 public final class ListBrokerOffsetsHandler implements RequestHandler {
+    /*
+     * LIST_BROKER_OFFSETS returns a page of whole rows of one broker, in the order of LIST_OFFSETS. after is the previous page's last row,
+     * as topic@group. With row (topic@group), the response has only that row, or no rows. after and row cannot be combined.
+     *
+     * A page has at most 65,536 positions, and its rows never have the replace flag. Pages are large scans. Requests with row have their
+     * own limit.
+     */
 
     /** Maximum number of single-row reads in flight. Each can hold 65,536 positions until its response is written. */
     private static final int ROW_READS_MAX = 32;

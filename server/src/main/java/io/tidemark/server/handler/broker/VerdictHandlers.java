@@ -37,6 +37,16 @@ import org.jspecify.annotations.Nullable;
  * A node that is cut off cannot relay, and the failed read sends the client to another node.
  */
 public final class VerdictHandlers {
+    /*
+     * These requests of the protocol are behind brokers check. They add no log entry. Any node that has a leader serves them.
+     *
+     * - 11052 REPORT_MEMBER: ext fields: bname; body: a report; response on success: retiredMillis [retiredBrokers]
+     * - 11053 CHECK_BROKERS: ext fields: [report]; response on success: revision, body: JSON
+     * - 11054 RETIRE_MEMBERS: ext fields: bname; response on success: revision
+     *
+     * docs/reference/http.md has the JSON.
+     */
+
     private final NodeStore store;
     private final BrokerNames brokers;
     private final BrokerMembers members;

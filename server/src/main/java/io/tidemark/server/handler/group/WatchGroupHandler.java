@@ -18,6 +18,16 @@ import java.util.List;
 
 /** Handles {@code WATCH_GROUP}: returns a group's changes after a revision, and waits if there are none. */
 public final class WatchGroupHandler implements RequestHandler {
+    /*
+     * WATCH_GROUP is a long poll. A request without since starts the watch and returns a revision. A request with since returns the
+     * group's changes after that revision, and waits up to waitMillis (at most 30,000) if there are none. Send the response's revision as
+     * the next since.
+     *
+     *     {"changes":[{"broker":"","topic":"orders","queueId":0,"before":1000,"after":1032,"revision":4712,"timeMillis":1700000001000}]}
+     *
+     * relist=true means that changes are missing, because the client was too slow or has moved to another node. The client then describes
+     * the group and continues from the response's revision.
+     */
 
     private final OffsetStore store;
     private final int bodyBytesMax;

@@ -17,6 +17,16 @@ import org.slf4j.LoggerFactory;
 
 /** Handles {@code REPORT_QUEUES}: passes a broker's report to {@link NodeLag}. */
 public final class ReportQueuesHandler implements RequestHandler {
+    /*
+     * A master reports its queues every 5 s, for lag and status. It reports within 0.5 s when its topics or groups have changed, because
+     * nodes check operators' changes against them. A report is FENCED unless token is current. The node keeps the report in memory and
+     * relays it to the other members; nothing enters the Raft log. A report replaces the broker's previous one, unless that has a higher
+     * sequence under the same token. It counts for 20 s, and only while its token is current. After that it gives the last known statuses.
+     *
+     * A body has at most 4 MiB, and at most 500,000 topics, queues, rows, backlogs and details together. A node responds with BUSY if 16
+     * MiB of reports are waiting, and with NO_SPACE if its reports would exceed an eighth of its heap.
+     */
+
     private static final Logger LOG = LoggerFactory.getLogger(ReportQueuesHandler.class);
 
     private final BrokerNames brokers;

@@ -18,6 +18,19 @@ import java.util.Optional;
 
 /** Handles the requests that read, replace and release a group's claim. */
 public final class GroupClaimHandlers {
+    /*
+     * A group's claim names the one process that may commit under it, like a broker's claim. scope names a part of the group, such as a
+     * queue, in up to 255 printable ASCII characters. Each scope has its own claim.
+     *
+     * 1. DESCRIBE_GROUP_CLAIM returns the present token, or 0 if there is no claim.
+     * 2. CLAIM_GROUP replaces the claim if previousToken is still the token, and otherwise gets 4004 FENCED. It can be resent, like
+     *    CLAIM_BROKER.
+     * 3. The claimant reads its token with DESCRIBE_GROUP_CLAIM, and checks that the session is its own.
+     * 4. COMMIT_IF with token and sequence is FENCED unless the token is current and the sequence number is above that of the last commit
+     *    under it. All positions must belong to consumerGroup.
+     * 5. RELEASE_GROUP_CLAIM removes the claim, and succeeds if there is none. Deleting a group on all topics and brokers also removes its
+     *    claims.
+     */
 
     private final OffsetStore store;
 

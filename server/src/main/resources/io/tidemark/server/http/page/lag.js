@@ -1,16 +1,17 @@
 /** The wording of lag and status. The node computes both. Does not use the DOM. */
 
+import {MEANINGS} from "./meanings.js";
 import {ago, agoText, number} from "./words.js";
 
 /** Worst first. Each status has its own symbol and word. */
 const STATUSES = new Map([
-    ["STALLED", {text: "Stalled", sign: "failure", meaning: "Messages wait in at least one queue, whose offset does not move."}],
-    ["STOPPED", {text: "Stopped", sign: "stopped", meaning: "Messages wait, and no consumer is running."}],
-    ["FAILING", {text: "Failing", sign: "failure", meaning: "At least a quarter of the messages that its consumers get are retries."}],
-    ["LAGGING", {text: "Lagging", sign: "warning", meaning: "Consumers work, but more slowly than messages arrive, so the lag grows."}],
-    ["REWOUND", {text: "Rewound", sign: "back", meaning: "An offset recently moved backward, so messages are read again."}],
-    ["OK", {text: "OK", sign: "well", meaning: "Consumers are not known to be falling behind."}],
-    ["IDLE", {text: "Idle", sign: "still", meaning: "No offset moved recently, and no message is known to wait."}],
+    ["STALLED", {text: "Stalled", sign: "failure", meaning: MEANINGS.STALLED}],
+    ["STOPPED", {text: "Stopped", sign: "stopped", meaning: MEANINGS.STOPPED}],
+    ["FAILING", {text: "Failing", sign: "failure", meaning: MEANINGS.FAILING}],
+    ["LAGGING", {text: "Lagging", sign: "warning", meaning: MEANINGS.LAGGING}],
+    ["REWOUND", {text: "Rewound", sign: "back", meaning: MEANINGS.REWOUND}],
+    ["OK", {text: "OK", sign: "well", meaning: MEANINGS.OK}],
+    ["IDLE", {text: "Idle", sign: "still", meaning: MEANINGS.IDLE}],
 ]);
 
 /** As long as a message must wait before its queue is stalled. */

@@ -1,5 +1,7 @@
 /** The words that a RocketMQ operator may not know, for tooltips and the legend. Does not use the DOM. */
 
+import {MEANINGS} from "./meanings.js";
+
 /**
  * @param pattern finds the word in a text, also in the sentences that the node sends
  * @param manual the manual's page and section on it
@@ -8,17 +10,17 @@ function term(name, pattern, meaning, manual = "") {
     return {name, pattern, meaning, manual};
 }
 
-const STATUS = "using/lag.md#status";
-const STATE = "reference/cli.md#brokers-check";
+const STATUS = "reference/codes.md#group-statuses";
+const STATE = "reference/codes.md#broker-states";
 
 /** In the order of the legend. */
 export const TERMS = [
-    term("Stalled", /\bstalled\b/i, "A queue's messages wait and its offset does not move, although the group is not known to be stopped.", STATUS),
-    term("Stopped", /\bStopped\b|\bstopped groups?\b/, "Messages wait, and no consumer of the group is running.", STATUS),
-    term("Lagging", /\bLagging\b|\blagging groups?\b/, "Consumers work, but more slowly than messages arrive.", STATUS),
-    term("Failing", /\bfailing\b/i, "At least a quarter of the messages that the group gets are retries.", STATUS),
-    term("Rewound", /\brewound\b/i, "An offset has moved backward, so the group reads messages again.", STATUS),
-    term("Idle", /\bIdle\b/, "No offset has moved for a minute, and no message is known to wait.", STATUS),
+    term("Stalled", /\bstalled\b/i, MEANINGS.STALLED, STATUS),
+    term("Stopped", /\bStopped\b|\bstopped groups?\b/, MEANINGS.STOPPED, STATUS),
+    term("Lagging", /\bLagging\b|\blagging groups?\b/, MEANINGS.LAGGING, STATUS),
+    term("Failing", /\bfailing\b/i, MEANINGS.FAILING, STATUS),
+    term("Rewound", /\brewound\b/i, MEANINGS.REWOUND, STATUS),
+    term("Idle", /\bIdle\b/, MEANINGS.IDLE, STATUS),
     term("Lag", /\bLag\b/, "The messages that wait for a group. mqadmin calls this Diff.", "using/lag.md#lag"),
     term("Time lag", /\btime lag\b/i, "How long the oldest unconsumed message has waited.", "using/lag.md#lag"),
     term("Uncommitted", /\buncommitted\b/i, "Messages of the lag that a consumer has fetched, but that its offset has not passed."),
@@ -27,11 +29,11 @@ export const TERMS = [
     term("Stranded", /\bstranded\b/i, "Unread messages in queues beyond the topic's readQueueNums."),
     term("Held", /\bheld\b/i, "A reset has set this offset, and no consumer has continued from it yet.", "concepts.md#held"),
     term("Position", /\bpositions?\b/i, "One group's offset in one queue.", "concepts.md#position"),
-    term("Protected", /\bprotected\b/i, "After a failover, groups resume from Tidemark's up-to-date offsets, not from the slave's older copy.", STATE),
-    term("Unprotected", /\bunprotected\b/i, "After a failover, groups could repeat or skip messages, as they do without Tidemark.", STATE),
-    term("Observing", /\bobserv(?:e|es|ing)\b/i, "The broker reports to Tidemark, but behaves as without it. Its consumers are not protected yet.", "concepts.md#observe"),
-    term("Not covered", /\bnot covered\b/i, "The broker has no Tidemark plug-in.", STATE),
-    term("Unknown", /\bUnknown\b/, "A master or slave does not report to Tidemark, so this cannot be judged.", STATE),
+    term("Protected", /\bprotected\b/i, MEANINGS.PROTECTED, STATE),
+    term("Unprotected", /\bunprotected\b/i, MEANINGS.UNPROTECTED, STATE),
+    term("Observing", /\bobserv(?:e|es|ing)\b/i, MEANINGS.OBSERVING, "concepts.md#observe"),
+    term("Not covered", /\bnot covered\b/i, MEANINGS.NOT_COVERED, STATE),
+    term("Unknown", /\bUnknown\b/, MEANINGS.UNKNOWN, STATE),
     term("Vanished", /\bvanished\b/, "A master or slave has stopped reporting without a clean shutdown."),
     term("Full mode", /\b[Ff]ull mode\b|\tFull\t/, "With tidemarkMode=full, a new master takes its offsets from Tidemark.", "using/broker-plugin.md"),
     term("Repeat", /\brepeat(?:s|ed)?\b/i, "A message that a group receives a second time."),
@@ -48,10 +50,10 @@ export const TERMS = [
     term("Bookmark", /\bbookmarks?\b/i, "A named copy of offsets, to which a group can be reset.", "using/history.md"),
     term("Node", /\bnodes?\b/i, "A Tidemark server, not a broker. Every node stores all offsets."),
     term("Member", /\bmembers?\b(?! replace)/i, "A node that belongs to Tidemark's cluster."),
-    term("Leader", /\bleader\b/i, "The node that orders all writes. If it fails, the others elect a new one."),
-    term("Follower", /\bfollowers?\b/i, "A node that copies the leader's writes, and can be elected."),
-    term("Candidate", /\bcandidate\b/i, "A node that asks the others to elect it."),
-    term("Learner", /\blearner\b/i, "A new node that copies the data, and has no vote yet."),
+    term("Leader", /\bleader\b/i, MEANINGS.LEADER),
+    term("Follower", /\bfollowers?\b/i, MEANINGS.FOLLOWER),
+    term("Candidate", /\bcandidate\b/i, MEANINGS.CANDIDATE),
+    term("Learner", /\blearner\b/i, MEANINGS.LEARNER),
     term("Voting node", /\bvoters?\b|\bvoting nodes?\b/i, "A node that counts towards the majority that each write needs."),
     term("Term", /\bTerm\b/, "Rises with each election of a leader. It is the same on all healthy nodes."),
     term("Entries behind", /\bentries behind\b/i, "The writes that a node has yet to apply. Up to some thousands are normal under load."),

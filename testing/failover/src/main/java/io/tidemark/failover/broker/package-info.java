@@ -1,4 +1,4 @@
-/** Simulated brokers and operators that send the requests of docs/internals/broker-protocol.md and record them. */
+/** Simulated brokers and operators that send the requests of the package io.tidemark.server.handler.broker and record them. */
 @NullMarked
 package io.tidemark.failover.broker;
 

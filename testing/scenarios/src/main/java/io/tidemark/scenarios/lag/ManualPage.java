@@ -31,7 +31,7 @@ record ManualPage(String name, List<String> commands) {
         List<String> commands = new ArrayList<>();
         boolean inBlock = false;
         for (String line : Files.readAllLines(Machine.tree().resolve(name))) {
-            String text = line.strip().replaceFirst("^scripts/", "");
+            String text = line.strip().replaceFirst("^(scripts/|sudo )", "");
             if (text.startsWith("```")) {
                 inBlock = !inBlock;
             } else if (inBlock && text.startsWith("tidemark ")) {

@@ -87,11 +87,10 @@ public record ManualScenario(String name, Distribution release, int javaMajor) i
     /** RocketMQ 4 notifies the consumer of a reset. RocketMQ 5 waits for a pull, which this consumer never sends. */
     private void skipPoison(Stage stage, Broker broker) throws Exception {
         String group = "ledger";
-        String skip = ManualPage.read("docs/operating/alerts.md")
-                .command("--to-offset 4712")
+        String skip = ManualPage.read("docs/operating/troubleshooting.md")
+                .command("--to-offset 111 --execute")
                 .replace(ManualCommands.GROUP, group)
-                .replace("--queue 2", "--queue 0")
-                .replace("4712", Long.toString(POISON + 1));
+                .replace("111", Long.toString(POISON + 1));
         broker.admin().createGroup(group);
         broker.admin().commit(TOPIC, group, 0, 0);
         stage.nameServer().awaitMaster(TOPIC, broker);

@@ -37,6 +37,9 @@ final class Examples {
         for (String section :
                 Files.readString(Machine.tree().resolve("docs").resolve(page)).split("\n## ", -1)) {
             String heading = section.substring(0, section.indexOf('\n'));
+            if (heading.equals("Alerts")) {
+                break; // a site has no Prometheus
+            }
             EXAMPLE.matcher(section)
                     .results()
                     .forEach(block -> remaining.add(new Example(

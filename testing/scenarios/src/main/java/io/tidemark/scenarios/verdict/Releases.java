@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Installs the jar in each release of the broker, and compares the mechanisms that run with the manual's table. */
 final class Releases implements Scenario {
-    private static final String PAGE = "docs/reference/rocketmq-releases.md";
+    private static final String PAGE = "docs/reference/inside-the-broker.md";
     private static final Pattern INSTALLED = Pattern.compile("tidemark: installed .* mechanisms=\\[(.*)]");
 
     @Override
