@@ -7,7 +7,7 @@
 
     <groupId>io.tidemark</groupId>
     <artifactId>tidemark</artifactId>
-    <version>0.8.0</version>
+    <version>0.9.0</version>
     <packaging>pom</packaging>
     <name>Tidemark</name>
     <description>A replicated store of consumer offsets that speaks the RocketMQ remoting protocol.</description>
@@ -100,7 +100,7 @@
         <!-- Further clients on which MigrationTest runs the consumer plug-in. rocketmq-spring 2.3.6 brings 5.3.2. -->
         <rocketmq52.version>5.2.0</rocketmq52.version>
         <rocketmq532.version>5.3.2</rocketmq532.version>
-        <!-- The releases in docs/reference/rocketmq-releases.md. One test installs each plug-in in all of them. -->
+        <!-- The releases in docs/reference/inside-the-broker.md. One test installs each plug-in in all of them. -->
         <rocketmq.brokers>
             4.9.0 4.9.1 4.9.2 4.9.3 4.9.4 4.9.5 4.9.7 5.0.0 5.1.0 5.1.1 5.1.3 5.1.4 5.2.0 5.3.0 5.3.1 5.3.2 5.3.3 5.4.0 5.5.0 5.5.1
         </rocketmq.brokers>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.tidemark</groupId>
         <artifactId>tidemark</artifactId>
-        <version>0.8.0</version>
+        <version>0.9.0</version>
     </parent>
 
     <artifactId>tidemark-rocketmq</artifactId>

@@ -12,7 +12,7 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <tidemark.version>0.8.0</tidemark.version>
+        <tidemark.version>0.9.0</tidemark.version>
     </properties>
 
     <dependencies>

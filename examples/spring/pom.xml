@@ -17,7 +17,7 @@
 
     <properties>
         <java.version>17</java.version>
-        <tidemark.version>0.8.0</tidemark.version>
+        <tidemark.version>0.9.0</tidemark.version>
     </properties>
 
     <dependencies>

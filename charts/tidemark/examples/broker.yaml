@@ -21,7 +21,7 @@ spec:
       type: RuntimeDefault
   initContainers:
     - name: tidemark-plugin
-      image: tidemark:0.8.0
+      image: tidemark:0.9.0
       securityContext:
         allowPrivilegeEscalation: false
         capabilities:

@@ -4,27 +4,39 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.module.ModuleDescriptor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The data that a release has stored, and its own reports on that data. testing/fixtures/README.md describes the files. */
 public record Fixture(String version) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Comparator<String> ORDER = Comparator.comparing(ModuleDescriptor.Version::parse);
 
     /** Returns the fixtures of a release and of all later ones. */
     public static List<Fixture> since(String version) {
-        return Release.since(version).stream()
-                .map(release -> new Fixture(release.version()))
-                .toList();
+        try (Stream<Path> files = Files.list(Machine.tree().resolve("testing/fixtures"))) {
+            return files.filter(Files::isDirectory)
+                    .map(directory -> directory.getFileName().toString())
+                    .filter(name -> ORDER.compare(name, version) >= 0)
+                    .sorted(ORDER)
+                    .map(Fixture::new)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public boolean isSince(String other) {
-        return since(other).contains(this);
+        return ORDER.compare(version, other) >= 0;
     }
 
     public Path file(String name) {
