@@ -80,7 +80,7 @@ final class Constants {
     }
 
     private List<String> cells(MatchResult constant) {
-        String text = constant.group(1).replaceAll("\\s*\n\\s*\\*?\\s*", " ").replaceAll("\\{@code ([^}]*)}", "`$1`");
+        String text = constant.group(1).replaceAll("(?:\n *\\*?)+ *", " ").replaceAll("\\{@code ([^}]*)}", "`$1`");
         String linked = Pattern.compile("\"([^\"]+)\"").matcher(text).replaceAll(this::link);
         return Arrays.stream(linked.split("<p>")).map(String::strip).toList();
     }

@@ -16,6 +16,12 @@ enum PluginSetting {
      * <p>Default: none.
      */
     SERVERS("servers"),
+    /**
+     * {@code full} or {@code observe}. In both modes, the broker sends its offsets to Tidemark. In the "full mode", a new master also loads
+     * its offsets from Tidemark, which a master in observe mode never does.
+     *
+     * <p>Default: {@code full}.
+     */
     MODE("mode"),
     /**
      * With {@code true}, the broker is strict, and refuses to start if Tidemark is unreachable. A strict master gives consumers no

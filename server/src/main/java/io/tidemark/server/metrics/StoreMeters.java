@@ -42,7 +42,7 @@ final class StoreMeters implements StoreObserver {
         this.logged = LatencyTimers.commitStage("log", registry);
         this.reads = Counter.builder("tidemark.reads")
                 .description(
-                        "Completed linearizable reads, including the node's own readiness check" + " once per second")
+                        "Completed linearizable reads, including the node's own readiness check once per second.")
                 .register(registry);
         this.read = LatencyTimers.timer(
                         "tidemark.read",

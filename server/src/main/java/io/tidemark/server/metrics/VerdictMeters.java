@@ -53,7 +53,7 @@ final class VerdictMeters {
                 .register(registry);
         this.behind = MultiGauge.builder("tidemark.broker.standby.behind")
                 .description(
-                        "How many seconds the broker's slowest slave is behind in copying Tidemark's offsets for a failover. The series is absent if "
+                        "Each slave keeps a copy of Tidemark's offsets in case it is promoted. This is how many seconds the slowest slave's copy is behind. The series is absent if "
                                 + "Tidemark does not know how far behind the slaves are.")
                 .baseUnit("seconds")
                 .register(registry);

@@ -22,7 +22,7 @@ public final class ReferencePage {
     }
 
     /**
-     * Replaces the last cells of table rows. The page decides the order of the rows.
+     * Replaces the last cells of each code's first table row. The page decides the order of the rows.
      *
      * @param heading the section that has the rows, with its leading hashes
      * @param cells by the code in a row's first cell
@@ -36,8 +36,7 @@ public final class ReferencePage {
                 List<String> row = List.of(lines.get(i).substring(1).split("\\|"));
                 String code = row.get(0).strip().replace("`", "");
                 List<String> last = cells.get(code);
-                if (last != null) {
-                    missing.remove(code);
+                if (last != null && missing.remove(code)) {
                     String kept = String.join("|", row.subList(0, row.size() - last.size()));
                     lines.set(i, "|" + kept + "| " + String.join(" | ", last) + " |");
                 }

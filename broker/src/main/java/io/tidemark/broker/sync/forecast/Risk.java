@@ -35,7 +35,7 @@ public enum Risk {
             "The master's offsets have not reached Tidemark for several seconds",
             "Check the broker's disk, and the load on Tidemark."),
     UNRECORDED_SAVES(
-            "The plug-in cannot write tidemark.started, so it would take the offset file for an operator's",
+            "The plug-in cannot write tidemark.started, so after a restart it would assume that an operator has replaced the offset file",
             "Check the permissions and the free space of the broker's store."),
     LAGGING(
             "The broker's commit log lacks messages that Tidemark's offsets depend on",

@@ -39,7 +39,7 @@ public enum GroupStatus {
      */
     REWOUND(2),
     /**
-     * The offset has not moved for a minute, and no message is known to wait. Either none does, or Tidemark does not know the lag, or the
+     * The offset has not moved for a minute, and Tidemark knows of no waiting message. Either there is none, or Tidemark does not know the lag, or the
      * group no longer subscribes to the topic.
      *
      * <p>Nothing, unless {@code tidemark groups describe GROUP} shows one of the "causes of lag".

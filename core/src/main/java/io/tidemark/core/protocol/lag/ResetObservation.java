@@ -46,7 +46,7 @@ public enum ResetObservation {
      */
     NOT_CONTINUED(5, WAITING),
     /**
-     * A consumer has pulled from the new offset, but may still commit older messages.
+     * A consumer has pulled from the new offset, but may still commit offsets from before the reset.
      *
      * <p>Wait for up to 20 s.
      */
@@ -78,7 +78,7 @@ public enum ResetObservation {
     SOUGHT(10, CHOSEN),
     /**
      * A consumer is at or past the new offset, but the broker was away, or did not see it jump there. It may have read the messages that
-     * it was to skip, or have missed those that it was to read again.
+     * it was supposed to skip, or have missed those that it should have read again.
      *
      * <p>Check in the application.
      */
@@ -93,11 +93,11 @@ public enum ResetObservation {
      * An application that calls {@code seek} or {@code assign}, or broadcasts, has committed its own offset without a pull from the new
      * one.
      *
-     * <p>Move it in the application. For a broadcasting group, stop each consumer and edit its {@code offsets.json}.
+     * <p>Change the offset in the application. For a broadcasting group, stop each consumer and edit its {@code offsets.json}.
      */
     OWN_OFFSET(13, LOST),
     /**
-     * A consumer has pulled messages that it was to skip, and has passed the new offset by itself.
+     * A consumer has pulled messages that it was supposed to skip, and has passed the new offset by itself.
      *
      * <p>Nothing.
      */
@@ -105,7 +105,7 @@ public enum ResetObservation {
     /**
      * An application that chooses its own offsets pulls from another offset.
      *
-     * <p>Move it in the application.
+     * <p>Change the offset in the application.
      */
     CHOOSING(15, WAITING),
     /**

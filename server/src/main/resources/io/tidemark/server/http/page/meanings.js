@@ -6,7 +6,7 @@ export const MEANINGS = {
     STALLED: "The group's consumers seem to run, but a message has waited for 30 s and the queue's offset has not moved.",
     STOPPED: "A message has waited for 30 s, and no consumer is reading the queue.",
     REWOUND: "The group is reading messages again.",
-    IDLE: "The offset has not moved for a minute, and no message is known to wait.",
+    IDLE: "The offset has not moved for a minute, and Tidemark knows of no waiting message.",
     FAILING: "At least a quarter of the messages that the group gets are retries.",
     UNPROTECTED: "In a failover or restart, consumers could repeat or skip messages as without Tidemark.",
     UNKNOWN: "Tidemark cannot tell whether the broker is protected, usually because a replica is down, is starting or cannot reach Tidemark.",
