@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.resets;
 
 import static io.tidemark.scenarios.safety.Trial.holdsWithin;
+import static java.util.stream.Collectors.toMap;
 
 import io.tidemark.client.TidemarkException;
 import io.tidemark.scenarios.clients.CountingConsumer;
@@ -14,10 +15,11 @@ import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
@@ -35,6 +37,14 @@ record ManyPauses() implements Scenario {
 
     /** With the retry topic, the client pauses eight times. On two cores its requests time out meanwhile, which doubles each pause. */
     private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(5);
+
+    /**
+     * If the Java client rebalances while it handles a reset request, it can start two pull loops for a queue, also on stock. Both then get each
+     * message at once. A repeat that a broker causes comes after one of the client's pauses, or with a line in the broker's log.
+     */
+    private static final Duration TWIN_LOOPS = Duration.ofSeconds(5);
+
+    private record Delivery(String message, Instant time) {}
 
     @Override
     public String name() {
@@ -70,7 +80,7 @@ record ManyPauses() implements Scenario {
             }
             broker.admin().commit(MixAll.getRetryTopic(group), group, 0, 0);
         }
-        Queue<String> deliveries = new ConcurrentLinkedQueue<>();
+        Queue<Delivery> deliveries = new ConcurrentLinkedQueue<>();
         startConsumers(subscriptions, deliveries);
 
         if (side.hasPlugin()) {
@@ -87,14 +97,17 @@ record ManyPauses() implements Scenario {
             if (side.hasPlugin() && stage.tidemark().hasLostReset(group)) {
                 hadCause.set(true);
             }
-            return Set.copyOf(deliveries).size() == messages && areSettled(subscriptions);
+            return firstTimes(deliveries).size() == messages && areSettled(subscriptions);
         });
-        int different = Set.copyOf(deliveries).size();
+        Map<String, Instant> first = firstTimes(deliveries);
+        long late = deliveries.stream()
+                .filter(delivery -> delivery.time().minus(TWIN_LOOPS).isAfter(first.get(delivery.message())))
+                .count();
         Subscription any = subscriptions.get(0);
         any.expect(
-                "%d of %d messages are replayed, with %d repeats"
-                        .formatted(different, messages, deliveries.size() - different),
-                different == messages && deliveries.size() == messages);
+                "%d of %d messages are replayed, with %d repeats, and %d by the client's own second pull loops"
+                        .formatted(first.size(), messages, late, deliveries.size() - first.size() - late),
+                first.size() == messages && late == 0);
         if (side.hasPlugin()) {
             any.expect("the consumers commit the ends, and no reset holds them", ended);
             any.expect("the group never has the cause reset-lost", !hadCause.get());
@@ -104,16 +117,21 @@ record ManyPauses() implements Scenario {
             any.expect("the history has " + events + " events of a lost reset", events == 0);
             long lines = brokers.stream()
                     .flatMap(broker -> broker.log().stream())
-                    .filter(line -> line.contains("reset it again"))
+                    .filter(line -> line.contains("has ignored the reset") || line.contains("has missed the reset"))
                     .count();
-            any.expect("the brokers log " + lines + " times that the group must be reset again", lines == 0);
+            any.expect(
+                    "the brokers log " + lines + " times that a consumer has ignored or missed the reset", lines == 0);
         }
         return true;
     }
 
+    private static Map<String, Instant> firstTimes(Queue<Delivery> deliveries) {
+        return deliveries.stream().collect(toMap(Delivery::message, Delivery::time, (first, later) -> first));
+    }
+
     /** Starts two consumers of all topics, and waits until each has the queues of one broker. */
     @SuppressWarnings("deprecation") // the client has no other way to its offsets
-    private static void startConsumers(List<Subscription> subscriptions, Queue<String> deliveries) throws Exception {
+    private static void startConsumers(List<Subscription> subscriptions, Queue<Delivery> deliveries) throws Exception {
         Subscription first = subscriptions.get(0);
         List<String> topics =
                 subscriptions.stream().map(each -> each.topic).distinct().toList();
@@ -125,7 +143,8 @@ record ManyPauses() implements Scenario {
             }
             // Ids are unique only within one topic of one broker.
             consumer.client.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
-                messages.forEach(message -> deliveries.add(context.getMessageQueue() + " " + message.getQueueOffset()));
+                messages.forEach(message -> deliveries.add(
+                        new Delivery(context.getMessageQueue() + " " + message.getQueueOffset(), Instant.now())));
                 return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
             });
             consumers.add(consumer);
