@@ -41,8 +41,7 @@ final class StoreMeters implements StoreObserver {
         this.queued = LatencyTimers.commitStage("queue", registry);
         this.logged = LatencyTimers.commitStage("log", registry);
         this.reads = Counter.builder("tidemark.reads")
-                .description(
-                        "Completed linearizable reads, including the node's own readiness check once per second.")
+                .description("Completed linearizable reads, including the node's own readiness check once per second.")
                 .register(registry);
         this.read = LatencyTimers.timer(
                         "tidemark.read",
