@@ -275,6 +275,19 @@ class OffsetFilesTest {
     }
 
     @Test
+    void importNeedsNoRequestForEachHeldPosition() throws IOException {
+        command("reset --group billing --topic orders --queue 100-399 --to-offset 5 --execute");
+        String[] lines = IntStream.range(0, 1_500)
+                .mapToObj(queue -> ",orders,billing," + queue + ",100")
+                .toArray(String[]::new);
+
+        CommandRun result = command("import " + csv(lines) + " --execute");
+
+        assertThat(result.err()).contains("Committed 1,200 positions", "Skipped 300 positions held by a reset");
+        assertThat(node.requests(RequestCode.COMMIT_OFFSETS)).isLessThan(10);
+    }
+
+    @Test
     void onlyPlannedPositionsMayMoveBackwards() throws IOException {
         node.with("", "orders", "billing", 0, 500).with("", "orders", "billing", 1, 50);
         Path file = csv(",orders,billing,0,100", ",orders,billing,1,100");

@@ -169,7 +169,8 @@ public final class History {
                 query.sinceMillis,
                 query.untilMillis,
                 after,
-                HistoryRequestHeader.MAX_DEFAULT,
+                // Most queries end with their first page. The others need fewer round trips.
+                after.isEmpty() ? HistoryRequestHeader.MAX_DEFAULT : HistoryRequestHeader.MAX_LIMIT,
                 0,
                 query.broker,
                 query.search,

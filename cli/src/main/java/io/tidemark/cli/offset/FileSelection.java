@@ -73,7 +73,9 @@ final class FileSelection {
     /** Without checksums, only the cluster's groups show that a file's new group 7 was the group 007. */
     private void requireUnconvertedGroups(TidemarkClient client) throws TidemarkException, CommandFailedException {
         Set<String> numbers = file.positions().stream()
-                .map(position -> RowKey.group(position.key().row()))
+                .map(position -> position.key().row())
+                .distinct()
+                .map(RowKey::group)
                 .filter(SpreadsheetNames::isNumber)
                 .collect(Collectors.toSet());
         List<String> known = numbers.isEmpty() ? List.of() : GroupSuggestion.groups(client);

@@ -20,7 +20,19 @@ public record FreeText(String text) {
     /** Returns the text on one line, with each control or invisible character written as an escape sequence of JSON. */
     @Override
     public String toString() {
-        return CONTROL.matcher(text).replaceAll(control -> Matcher.quoteReplacement(escape(control.group())));
+        return isPrintableAscii()
+                ? text
+                : CONTROL.matcher(text).replaceAll(control -> Matcher.quoteReplacement(escape(control.group())));
+    }
+
+    /** Nearly every cell is, and the pattern would take a quarter of the time of a large listing. */
+    private boolean isPrintableAscii() {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String escape(String control) {

@@ -5,7 +5,9 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerStatus;
+import io.tidemark.client.GroupPosition;
 import io.tidemark.client.HeldException;
+import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.Operation;
 import io.tidemark.client.OutcomeUnknownException;
 import io.tidemark.client.TidemarkClient;
@@ -17,6 +19,7 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -90,8 +93,10 @@ public final class BatchedCommits {
         return commit(moves, brokers, false);
     }
 
-    private Result commit(List<PlannedMove> moves, AffectedBrokers brokers, boolean skipOvertaken)
+    private Result commit(List<PlannedMove> planned, AffectedBrokers brokers, boolean skipOvertaken)
             throws TidemarkException, CommandFailedException, InterruptedException {
+        List<PlannedMove> moves = new ArrayList<>(planned);
+        boolean knowsHolds = false;
         long revision = 0;
         int committed = 0;
         int done = 0;
@@ -112,7 +117,7 @@ public final class BatchedCommits {
                 if (!attached.isEmpty()) {
                     positions = Math.min(positions, BrokerBacklog.BATCH_POSITIONS_MAX);
                     if (awaited < committed) {
-                        awaitBrokers(attached, committed, moves.size(), revision);
+                        awaitBrokers(attached, committed, planned.size(), revision);
                         awaited = committed;
                     }
                 }
@@ -128,7 +133,14 @@ public final class BatchedCommits {
                     committed += wanted.size();
                     positionsMax = Math.min(Batches.POSITIONS_MAX, 2 * positionsMax);
                 } catch (HeldException e) {
-                    // The response does not identify the held position, so halve the batch until it is isolated.
+                    if (!knowsHolds) {
+                        knowsHolds = true;
+                        held.addAll(removeHeld(moves.subList(done, moves.size()), brokers));
+                        progress.advance(held.size());
+                        continue;
+                    }
+                    // The hold is new, or could not be read. The response does not identify it, so halve the batch
+                    // until it is isolated.
                     if (batch.size() > 1) {
                         positionsMax = batch.size() / 2;
                         continue;
@@ -138,14 +150,30 @@ public final class BatchedCommits {
                 done += batch.size();
                 progress.advance(batch.size());
             }
-            return new Result(committed, revision, done - committed - held.size(), held);
+            return new Result(committed, revision, planned.size() - committed - held.size(), held);
         } catch (TidemarkException e) {
             if (committed == 0) {
                 throw e;
             }
             undo.print(revision);
-            throw partialFailure(committed, moves.size(), e);
+            throw partialFailure(committed, planned.size(), e);
         }
+    }
+
+    /** Removes the moves that a node would reject for their holds, and returns their positions. {@link WaitingResets} covers the other brokers. */
+    private List<PositionKey> removeHeld(List<PlannedMove> moves, AffectedBrokers brokers) throws TidemarkException {
+        List<PositionKey> keys = moves.stream()
+                .filter(move -> !move.isNew() && !brokers.hasPlugin(move.key()))
+                .map(PlannedMove::key)
+                .toList();
+        Set<PositionKey> held = new HashSet<>();
+        try {
+            new PresentOffsets(client, terminal).find(keys, GroupPosition::held).forEach(at -> held.add(at.key()));
+        } catch (NoPermissionException e) {
+            terminal.say("The held positions must be found one by one, which is slow: " + e.getMessage());
+        }
+        moves.removeIf(move -> held.contains(move.key()));
+        return held.stream().sorted().toList();
     }
 
     /** Returns the error for a batch that failed after other batches were committed. */

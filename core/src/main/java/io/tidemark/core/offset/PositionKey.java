@@ -1,7 +1,5 @@
 package io.tidemark.core.offset;
 
-import java.util.Comparator;
-
 /**
  * Identifies a position by row and queue id. Keys are comparable so that a {@code HashMap} stays fast even if a client
  * chooses names whose hash codes collide.
@@ -13,9 +11,6 @@ public record PositionKey(String row, int queueId) implements Comparable<Positio
 
     /** Maximum queue id. */
     public static final int QUEUE_ID_MAX = 65_535;
-
-    private static final Comparator<PositionKey> ORDER =
-            Comparator.comparing(PositionKey::row).thenComparingInt(PositionKey::queueId);
 
     public PositionKey {
         if (queueId < 0 || queueId > QUEUE_ID_MAX) {
@@ -37,6 +32,7 @@ public record PositionKey(String row, int queueId) implements Comparable<Positio
 
     @Override
     public int compareTo(PositionKey other) {
-        return ORDER.compare(this, other);
+        int byRow = row.compareTo(other.row);
+        return byRow != 0 ? byRow : Integer.compare(queueId, other.queueId);
     }
 }

@@ -131,7 +131,11 @@ public final class EarlyElection implements LeaderConnection.Listener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            LOG.error("the early election failed; the election timer decides", e);
+            if (group.lastEntry().isPresent()) {
+                LOG.error("the early election failed; the election timer decides", e);
+            } else {
+                LOG.debug("no early election: this node is stopping", e);
+            }
         }
     }
 
