@@ -84,6 +84,14 @@ class ClusterCommandTest {
     }
 
     @Test
+    void statusWarnsWhenNoFurtherNodeMayFail() {
+        node.knowsOtherAt(NOBODY);
+
+        assertThat(node.run("cluster status").err()).contains("Only 1 of the 2 voting nodes", "Restart no other node");
+        assertThat(node.run("status").out()).contains("Only 1 of the 2 voting nodes");
+    }
+
+    @Test
     void statusShowsADownNodeOnceWhenPeersKnowItsAddress() {
         node.knowsOtherAt(NOBODY);
         CommandRun result = run("cluster status -o wide --server " + node.address() + "," + NOBODY);

@@ -74,6 +74,15 @@ class UndoCommandTest {
     }
 
     @Test
+    void onlyTheUndoOfASkipSaysThatItsRepeatsAreUnread() {
+        recorded(true, event(50, "RESET", List.of(change(4, 50, 5))));
+        assertThat(node.run("undo 50").err()).contains("repeats 49 messages").doesNotContain("not read yet");
+
+        recorded(true, event(50, "RESET", List.of(change(4, 50, 90))));
+        assertThat(node.run("undo 50").err()).contains("repeats 49 messages", "not read yet");
+    }
+
+    @Test
     void restoresTheOldOffsetsAndPrintsItsOwnUndo() {
         recordedInTwoBatches(true);
 

@@ -72,9 +72,29 @@ public final class ClusterView {
 
     /** Returns the cluster's state in a sentence or two. */
     public String summary() {
-        return fault().or(
-                        () -> cluster.leader().map(found -> found.name() + " leads cluster " + found.clusterId() + "."))
+        return fault().or(() -> cluster.leader()
+                        .map(found -> found.name() + " leads cluster " + found.clusterId() + "."
+                                + lostSpare().map(" "::concat).orElse("")))
                 .orElseGet(this::whyNoLeader);
+    }
+
+    /** Returns the warning that so many voters are silent that the cluster tolerates no further failure. */
+    public Optional<String> lostSpare() {
+        List<String> voters = cluster.leader().stream()
+                .flatMap(leader -> leader.members().stream())
+                .filter(Member::voter)
+                .map(Member::name)
+                .toList();
+        long responding = cluster.nodes().stream()
+                .flatMap(node -> node.status().stream())
+                .map(NodeStatusBody::name)
+                .distinct()
+                .filter(voters::contains)
+                .count();
+        return responding < voters.size() && responding <= voters.size() / 2 + 1
+                ? Optional.of("Only " + responding + " of the " + voters.size()
+                        + " voting nodes responded. Restart no other node, because Tidemark stops if one more fails.")
+                : Optional.empty();
     }
 
     /** Returns whether any node has responded. */

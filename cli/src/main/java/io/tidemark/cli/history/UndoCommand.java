@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -109,7 +110,7 @@ public final class UndoCommand implements Callable<Integer> {
                     List.of(
                             new PlanOptions.Column("written", undo::written),
                             new PlanOptions.Column("movedSince", undo::movedSince)));
-            if (plan.moves().stream().map(PlannedMove::difference).anyMatch(by -> by != null && by < 0)) {
+            if (plan.moves().stream().anyMatch(move -> revertsSkip(move, undo.written(move)))) {
                 terminal.say(
                         "The repeats include any messages that the undone change skipped, which the group has not read yet.");
             }
@@ -132,6 +133,11 @@ public final class UndoCommand implements Callable<Integer> {
             }
         }
         return ExitCode.DONE;
+    }
+
+    private static boolean revertsSkip(PlannedMove move, @Nullable Long written) {
+        Long before = move.to();
+        return move.isBackwards() && written != null && before != null && written > before;
     }
 
     private void describe(List<HistoryEvent> entries) {

@@ -77,6 +77,8 @@ record SiteStatus(ClusterView cluster, @Nullable SiteReport report, List<GroupLa
                             "check",
                             fix.broker())));
         }
+        cluster.lostSpare()
+                .ifPresent(text -> findings.add(new Finding("nodes", text, "tidemark", "cluster", "status")));
         cluster.troubles()
                 .forEach(trouble -> findings.add(new Finding("nodes", trouble, "tidemark", "cluster", "status")));
         if (report != null && !report.skipped().isEmpty()) {

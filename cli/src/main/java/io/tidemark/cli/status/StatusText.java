@@ -1,5 +1,8 @@
 package io.tidemark.cli.status;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import io.tidemark.advice.BrokerSummary;
 import io.tidemark.advice.SiteReport;
 import io.tidemark.cli.cluster.ClusterView;
@@ -15,6 +18,7 @@ import io.tidemark.client.GroupLag;
 import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -90,8 +94,13 @@ record StatusText(Terminal terminal, OutputOption output, Servers servers) {
                         ? "Nothing needs attention."
                         : Words.count(findings.size(), "thing") + (findings.size() == 1 ? " needs" : " need")
                                 + " attention:");
-        shown(findings).forEach(finding -> terminal.paragraph(2, finding.text()));
-        printRest(findings, "");
+        // Each subject has its own limit, so that many troubled groups hide no fault of a broker or node.
+        for (List<Finding> ofSubject : findings.stream()
+                .collect(groupingBy(Finding::subject, LinkedHashMap::new, toList()))
+                .values()) {
+            shown(ofSubject).forEach(finding -> terminal.paragraph(2, finding.text()));
+            printRest(ofSubject, "");
+        }
         findings.stream()
                 .filter(finding -> !finding.command().isEmpty())
                 .findFirst()

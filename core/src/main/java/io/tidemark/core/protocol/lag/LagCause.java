@@ -66,10 +66,11 @@ public enum LagCause {
      */
     GROUP_MISSING(8),
     /**
-     * The group has {@code consumeEnable=false} on the broker.
+     * The group has {@code consumeEnable=false} on the broker. The status follows once its consumers have emptied their caches.
      *
      * <p>Run {@code mqadmin updateSubGroup} with {@code -s true}. Pass the group's other settings too, because that command resets
      * omitted settings to their defaults.
+     * {@code mqadmin getConsumerConfig} shows them.
      */
     PAUSED(9),
     /**
