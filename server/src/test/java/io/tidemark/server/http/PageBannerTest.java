@@ -21,7 +21,7 @@ class PageBannerTest extends PageInBrowser {
 
         show("#view=cluster");
 
-        browser.awaitText("#headline", "Some messages are not being consumed by 3 groups");
+        browser.awaitText("#headline", "Group a and 2 others do not consume some messages");
         assertThat(attribute("#verdict", "data-level")).isEqualTo("warning");
         assertThat(browser.text("#verdict-groups").lines()).containsExactly("2 stalled groups", "1 stopped group");
         click("#verdict-groups a");

@@ -119,7 +119,7 @@ function waitingMessages({groups, statuses} = {groups: [], statuses: {}}) {
     }
     const all = (statuses.STALLED ?? 0) + statuses.STOPPED - (listed.length - known.length);
     // A phone cuts the headline, so it begins with the name.
-    return all <= 1 ? `Group ${known[0].group} does not consume some messages` : `Some messages are not being consumed by ${count(all, "group")}`;
+    return `Group ${known[0].group} ${all <= 1 ? "does" : `and ${count(all - 1, "other")} do`} not consume some messages`;
 }
 
 function failingMessages({groups} = {groups: []}) {
