@@ -288,6 +288,6 @@ public final class GroupTally {
                 rates.isKnown() ? rates.outPerSecond() : null,
                 orNull(possible(rates).catchUpMillis()),
                 retriedPercent == 0 ? null : retriedPercent,
-                status == GroupStatus.STOPPED && nowMillis - movedMillis() >= ABANDONED_MILLIS ? true : null);
+                (status == GroupStatus.STOPPED && nowMillis - movedMillis() >= ABANDONED_MILLIS) ? true : null);
     }
 }
