@@ -90,6 +90,9 @@ final class SerializedObjects implements Fault {
         }
         round.healed();
         bystanders.requireUndisturbed();
+        round.require(
+                responses.keySet().stream().anyMatch(end -> end.startsWith("status")),
+                "no Raft port responded, so the objects may not have reached a deserializer: " + responses);
         long errors = logs.stream()
                 .mapToLong(log -> log.lines(line -> line.contains(" ERROR ")).size())
                 .sum();

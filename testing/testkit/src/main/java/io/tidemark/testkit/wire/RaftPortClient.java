@@ -10,13 +10,14 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.CRC32;
 
 /**
- * An unauthenticated client of the Raft port. It writes raw frames of bolt's protocol 2, version 1.
+ * An unauthenticated client of the Raft port. It writes raw frames of bolt's protocol 2, version 2.
  *
  * <pre>
- * request   2  1  type  code:2  1  id:4  codec  0  timeout:4  classLength:2  headerLength:2  contentLength:4  class  content
- * response  2  1  type  code:2  1  id:4  codec  0  status:2   classLength:2  headerLength:2  contentLength:4  class  header  content
+ * request   2  2  type  code:2  1  id:4  codec  switches  timeout:4  lengths:2,2,4  class  content  crc:4
+ * response  2  2  type  code:2  1  id:4  codec  switches  status:2   lengths:2,2,4  class  header  content  [crc:4]
  * </pre>
  */
 public final class RaftPortClient implements AutoCloseable {
@@ -25,6 +26,8 @@ public final class RaftPortClient implements AutoCloseable {
     public static final int HESSIAN = 1;
 
     private static final int REQUEST_HEADER_BYTES = 24;
+    private static final int SWITCHES_AT = 11;
+    private static final byte HAS_CHECKSUM = 1;
     private static final byte REQUEST = 1;
     private static final short RPC_REQUEST = 1;
     private static final int RESPONSE_MILLIS_MAX = 3_000;
@@ -74,23 +77,24 @@ public final class RaftPortClient implements AutoCloseable {
     public Answer call(String className, int codec, byte[] content) throws IOException {
         byte[] name = className.getBytes(UTF_8);
         int id = ids.incrementAndGet();
-        socket.getOutputStream()
-                .write(ByteBuffer.allocate(REQUEST_HEADER_BYTES + name.length + content.length)
-                        .put((byte) 2)
-                        .put((byte) 1)
-                        .put(REQUEST)
-                        .putShort(RPC_REQUEST)
-                        .put((byte) 1)
-                        .putInt(id)
-                        .put((byte) codec)
-                        .put((byte) 0)
-                        .putInt(RESPONSE_MILLIS_MAX)
-                        .putShort((short) name.length)
-                        .putShort((short) 0)
-                        .putInt(content.length)
-                        .put(name)
-                        .put(content)
-                        .array());
+        ByteBuffer frame = ByteBuffer.allocate(REQUEST_HEADER_BYTES + name.length + content.length + Integer.BYTES)
+                .put((byte) 2)
+                .put((byte) 2)
+                .put(REQUEST)
+                .putShort(RPC_REQUEST)
+                .put((byte) 1)
+                .putInt(id)
+                .put((byte) codec)
+                .put(HAS_CHECKSUM)
+                .putInt(RESPONSE_MILLIS_MAX)
+                .putShort((short) name.length)
+                .putShort((short) 0)
+                .putInt(content.length)
+                .put(name)
+                .put(content);
+        CRC32 checksum = new CRC32();
+        checksum.update(frame.array(), 0, frame.position());
+        socket.getOutputStream().write(frame.putInt((int) checksum.getValue()).array());
         return receive(id);
     }
 
@@ -109,6 +113,9 @@ public final class RaftPortClient implements AutoCloseable {
         in.readFully(name);
         in.readFully(header);
         in.readFully(content);
+        if ((fixed[SWITCHES_AT] & HAS_CHECKSUM) != 0) {
+            in.skipNBytes(Integer.BYTES);
+        }
         return new Answer(status, new String(name, UTF_8), new String(content, ISO_8859_1));
     }
 
