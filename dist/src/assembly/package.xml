@@ -61,7 +61,7 @@
                 <include>README.md</include>
                 <include>README.zh-CN.md</include>
                 <include>SECURITY.md</include>
-                <include>testing/README.md</include>
+                <include>testing/*.md</include>
                 <include>testing/*/README.md</include>
                 <include>LICENSE</include>
                 <include>NOTICE</include>
