@@ -23,7 +23,9 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.text.Words;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -112,7 +114,9 @@ public final class RedeliverCommand implements Callable<Integer> {
                 return ExitCode.DONE;
             }
             Operation operation = client.operation(reason.text());
-            return dismisses ? dismiss(skips, operation) : deliver(skips, client, operation);
+            return dismisses
+                    ? dismiss(skips, operation)
+                    : deliver(skips, new DeliveryTurn(client, operation, Instant.ofEpochMilli(report.timeMillis())));
         }
     }
 
@@ -190,8 +194,9 @@ public final class RedeliverCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    private int deliver(List<Skip> skips, TidemarkClient client, Operation operation)
+    private int deliver(List<Skip> skips, DeliveryTurn turn)
             throws TidemarkException, CommandFailedException, IOException {
+        TidemarkClient client = turn.client();
         try (Masters masters = new Masters(client, access.opener(servers.answerTimeout(), terminal))) {
             List<Delivery> deliveries = new ArrayList<>();
             List<String> others = new ArrayList<>();
@@ -206,7 +211,7 @@ public final class RedeliverCommand implements Callable<Integer> {
             show(deliveries);
             others.forEach(terminal::say);
             if (!deliveries.isEmpty() && plans.approves(terminal)) {
-                carryOut(deliveries, operation);
+                carryOut(deliveries, turn);
             }
             return plans.execute() && !others.isEmpty() ? ExitCode.FAILED : ExitCode.DONE;
         }
@@ -273,16 +278,17 @@ public final class RedeliverCommand implements Callable<Integer> {
                 .sum();
     }
 
-    private void carryOut(List<Delivery> deliveries, Operation operation)
+    private void carryOut(List<Delivery> deliveries, DeliveryTurn turn)
             throws TidemarkException, CommandFailedException {
-        // Nothing is sent unless the nodes accept this account's records.
-        Skip first = deliveries.get(0).skip();
-        long revision = operation.note(
-                first.broker(), "redelivery", "a delivery of skipped messages begins (group=" + first.group() + ")");
+        long revision = 0;
+        Set<Skip> begun = new HashSet<>();
         try (Progress progress = new Progress(terminal, "sending", messages(deliveries));
                 Interruption interruption = new Interruption()) {
             for (Delivery delivery : deliveries) {
-                revision = Math.max(revision, delivery.carryOut(operation, progress, interruption::isRequested));
+                if (!interruption.isRequested() && begun.add(delivery.skip())) {
+                    turn.take(delivery.skip());
+                }
+                revision = Math.max(revision, delivery.carryOut(turn.operation(), progress, interruption::isRequested));
             }
             if (interruption.isRequested()) {
                 throw new CommandFailedException(

@@ -90,10 +90,11 @@ record SkipReplay(String name, LostTail.Promotion promotion, Distribution releas
                 requireEqual("'" + range + "' in " + printed, printed.contains(range), true);
             }
         });
-        stage.report().check("a push group gets each skipped message once, also after a second run", () -> {
+        stage.report().check("a push group gets each skipped message once, from two runs at once and a third", () -> {
             int before = push.deliveries().size();
+            String redeliver = "tidemark redeliver --group " + push.group() + " --execute 2>&1";
             stage.report()
-                    .note(tools.shell("tidemark redeliver --group " + push.group() + " --execute 2>&1", 0)
+                    .note(tools.shell(redeliver + " & " + redeliver + " & wait", 0)
                             .out());
             run(tools, "redeliver --group " + push.group() + " --execute");
             master.process().await("the redelivery", () -> push.deliveries().containsAll(expected));
