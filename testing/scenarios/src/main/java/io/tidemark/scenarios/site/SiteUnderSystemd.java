@@ -192,7 +192,7 @@ public final class SiteUnderSystemd implements Scenario {
         Recipe page = new Recipe("operating/backup-and-restore.md");
         hosts.node(1)
                 .run(hosts.localize(
-                        page.find("```\n(systemctl stop.*?)```") + page.find("```\n(tidemark member add.*?)```")));
+                        page.find("```\n(systemctl stop.*?)```") + page.find("```\n(tidemark member join.*?)```")));
         hosts.node(3).run(READ);
     }
 }
