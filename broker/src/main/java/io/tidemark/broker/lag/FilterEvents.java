@@ -34,11 +34,11 @@ final class FilterEvents {
         void addStarts(long[] offsets) {
             long[] known = from;
             from = new long[Math.max(known.length, offsets.length)];
-            Arrays.setAll(from, queueId -> at(known, queueId) >= 0 ? known[queueId] : at(offsets, queueId));
-        }
-
-        private static long at(long[] offsets, int queueId) {
-            return queueId < offsets.length ? offsets[queueId] : -1;
+            Arrays.setAll(
+                    from,
+                    queueId -> TrackedRow.offset(known, queueId) >= 0
+                            ? known[queueId]
+                            : TrackedRow.offset(offsets, queueId));
         }
     }
 
@@ -80,7 +80,7 @@ final class FilterEvents {
         SkippedRanges ranges = new SkippedRanges(" cause=filters");
         long messages = 0;
         for (int queueId = 0; queueId < to.length; queueId++) {
-            long first = Mixture.at(from, queueId);
+            long first = TrackedRow.offset(from, queueId);
             if (first >= 0 && to[queueId] > first) {
                 ranges.add(RowNames.group(row), RowNames.topic(row), queueId, first, to[queueId] - 1);
                 messages += to[queueId] - first;

@@ -171,6 +171,10 @@ final class TrackedRow {
 
     /** Returns a queue's offset as of the last pass, or -1. */
     long offset(int queueId) {
+        return offset(offsets, queueId);
+    }
+
+    static long offset(long[] offsets, int queueId) {
         return queueId < offsets.length ? offsets[queueId] : -1;
     }
 
