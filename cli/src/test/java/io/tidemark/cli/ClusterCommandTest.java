@@ -44,7 +44,7 @@ class ClusterCommandTest {
         assertThat(node.run("cluster status").exitCode()).isZero();
 
         node.warnsOf("full (code=log-full)");
-        assertNothingCanBeCommitted("full on the leader n1");
+        assertNothingCanBeCommitted("full on node n1");
 
         // Each of the two voters is needed for a majority.
         node.warnsOf("stalled (code=log-stalled)");

@@ -1,6 +1,7 @@
 package io.tidemark.cli.cluster;
 
 import io.tidemark.advice.SplitCluster;
+import io.tidemark.advice.Voters;
 import io.tidemark.cli.connect.EnvironmentDefaults;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.ExitCode;
@@ -13,7 +14,6 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
 import io.tidemark.core.protocol.WarningCode;
-import io.tidemark.core.text.Words;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -78,23 +78,9 @@ public final class ClusterView {
                 .orElseGet(this::whyNoLeader);
     }
 
-    /** Returns the warning that so many voters are silent that the cluster tolerates no further failure. */
+    /** Returns the warning that the cluster tolerates no further failure. */
     public Optional<String> lostSpare() {
-        List<String> voters = cluster.leader().stream()
-                .flatMap(leader -> leader.members().stream())
-                .filter(Member::voter)
-                .map(Member::name)
-                .toList();
-        long responding = cluster.nodes().stream()
-                .flatMap(node -> node.status().stream())
-                .map(NodeStatusBody::name)
-                .distinct()
-                .filter(voters::contains)
-                .count();
-        return responding < voters.size() && responding <= voters.size() / 2 + 1
-                ? Optional.of("Only " + responding + " of the " + voters.size()
-                        + " voting nodes responded. Restart no other node, because Tidemark stops if one more fails.")
-                : Optional.empty();
+        return voters().flatMap(Voters::lostSpare);
     }
 
     /** Returns whether any node has responded. */
@@ -106,8 +92,7 @@ public final class ClusterView {
     Optional<String> fault() {
         return split(cluster)
                 .map(warning -> warning + ".")
-                .or(() -> cluster.leader()
-                        .flatMap(found -> whyNoWrites(found, cluster))
+                .or(() -> voters().flatMap(Voters::whyNoWrites)
                         .map(cause -> "nothing can be committed: " + cause + ". " + EFFECT));
     }
 
@@ -175,30 +160,24 @@ public final class ClusterView {
         return Node.silent(name, late ? "NO RESPONSE" : "DOWN", address, trouble);
     }
 
-    /** Returns why no write can succeed although there is a leader. */
-    private static Optional<String> whyNoWrites(NodeStatusBody leader, ClusterStatus cluster) {
-        if (WarningCode.LOG_FULL.isIn(leader.trouble())) {
-            return Optional.of("the log's disk is full on the leader " + leader.name() + ". Free some space there");
-        }
-        List<String> voters = leader.members().stream()
-                .filter(Member::voter)
-                .map(Member::name)
-                .toList();
-        List<String> stalled = cluster.nodes().stream()
+    private Optional<Voters> voters() {
+        return cluster.leader()
+                .map(leader -> new Voters(leader.members().stream()
+                        .filter(Member::voter)
+                        .map(member -> voter(member.name(), leader))
+                        .toList()));
+    }
+
+    private Voters.Voter voter(String name, NodeStatusBody leader) {
+        Optional<NodeStatusBody> status = cluster.nodes().stream()
                 .flatMap(node -> node.status().stream())
-                .filter(node -> voters.contains(node.name()) && WarningCode.LOG_STALLED.isIn(node.trouble()))
-                .map(NodeStatusBody::name)
-                .distinct()
-                .toList();
-        // A member that this command cannot reach may still store entries, unless the leader reports that it does not.
-        List<String> idle = WarningCode.FOLLOWERS_STALLED.nodesIn(leader.trouble());
-        List<String> lost = voters.stream()
-                .filter(voter -> stalled.contains(voter) || idle.contains(voter))
-                .toList();
-        return !lost.isEmpty() && voters.size() - lost.size() <= voters.size() / 2
-                ? Optional.of("a majority of the voters must store each write, but none is stored on "
-                        + Words.some(lost) + ". Check the disks there")
-                : Optional.empty();
+                .filter(node -> node.name().equals(name))
+                .findFirst();
+        return new Voters.Voter(
+                name,
+                status.map(NodeStatusBody::role).orElse(""),
+                Voters.Log.of(name, status.map(NodeStatusBody::trouble).orElse(List.of()), leader.trouble()),
+                status.map(node -> leader.applied() - node.applied()).orElse(0L));
     }
 
     /** Returns the warning of a split, which the ids of the nodes' clusters or a node's own warning show. */

@@ -1,6 +1,7 @@
 package io.tidemark.server.http;
 
-import io.tidemark.core.protocol.WarningCode;
+import io.tidemark.advice.Voters;
+import io.tidemark.core.text.Words;
 import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;
@@ -32,6 +33,7 @@ final class ClusterResource implements HttpResource {
      * @param version the version that the responding node runs
      * @param leader the leader's name, or "" if none is known
      * @param ready as in {@code /health/ready}, like the next two. Behind a load balancer, that path may reach another node
+     * @param blocked why no write can succeed although there is a leader, or ""
      */
     private record Cluster(
             String node,
@@ -46,7 +48,9 @@ final class ClusterResource implements HttpResource {
             List<Member> members,
             boolean ready,
             String why,
-            List<String> trouble) {}
+            List<String> trouble,
+            String blocked,
+            String tolerance) {}
 
     /**
      * @param role "" if the member has not reported one
@@ -65,19 +69,19 @@ final class ClusterResource implements HttpResource {
             String clientAddress,
             String raftAddress,
             List<String> trouble,
-            LogState log) {}
-
-    private enum LogState {
-        OK,
-        FULL,
-        STALLED
-    }
+            Voters.Log log) {}
 
     @Override
     public void get(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown();
         StoreStatus status = store.status();
         String why = whyNotReady.get();
+        List<Member> members = members(status, store.figures());
+        Voters voters = new Voters(members.stream()
+                .filter(Member::voter)
+                .map(member ->
+                        new Voters.Voter(member.name, member.reachable ? member.role : "", member.log, member.behind))
+                .toList());
         reply.json(
                 200,
                 new Cluster(
@@ -90,10 +94,12 @@ final class ClusterResource implements HttpResource {
                         "%016x".formatted(status.table().hash()),
                         status.table().formatLevel(),
                         certificatesEndMillis.getAsLong(),
-                        members(status, store.figures()),
+                        members,
                         why.isEmpty(),
                         why,
-                        status.troubles()));
+                        status.troubles(),
+                        voters.whyNoWrites().map(Words::sentence).orElse(""),
+                        voters.tolerance()));
     }
 
     private static List<Member> members(StoreStatus status, StoreFigures figures) {
@@ -104,8 +110,7 @@ final class ClusterResource implements HttpResource {
                 0,
                 others.values().stream().mapToLong(peer -> -peer.behind()).max().orElse(0));
         StoreFigures.Peer leader = others.get(status.leaderId());
-        List<String> stalled =
-                WarningCode.FOLLOWERS_STALLED.nodesIn(leader == null ? status.troubles() : leader.troubles());
+        List<String> leadersTrouble = leader == null ? status.troubles() : leader.troubles();
         List<Member> members = new ArrayList<>();
         for (StoreStatus.Member member : status.members()) {
             StoreFigures.Peer peer = others.get(member.nodeId());
@@ -118,7 +123,7 @@ final class ClusterResource implements HttpResource {
                         figures.appliedIndex(),
                         ahead,
                         status.troubles(),
-                        stalled));
+                        leadersTrouble));
             } else if (peer != null) {
                 members.add(member(
                         member,
@@ -128,9 +133,9 @@ final class ClusterResource implements HttpResource {
                         peer.appliedIndex(),
                         ahead + peer.behind(),
                         peer.troubles(),
-                        stalled));
+                        leadersTrouble));
             } else {
-                members.add(member(member, "", false, 0, 0, 0, List.of(), stalled));
+                members.add(member(member, "", false, 0, 0, 0, List.of(), leadersTrouble));
             }
         }
         return members;
@@ -144,13 +149,7 @@ final class ClusterResource implements HttpResource {
             long applied,
             long behind,
             List<String> trouble,
-            List<String> stalledFollowers) {
-        LogState log = LogState.OK;
-        if (WarningCode.LOG_FULL.isIn(trouble)) {
-            log = LogState.FULL;
-        } else if (WarningCode.LOG_STALLED.isIn(trouble) || stalledFollowers.contains(member.nodeId())) {
-            log = LogState.STALLED;
-        }
+            List<String> leadersTrouble) {
         return new Member(
                 member.nodeId(),
                 role,
@@ -162,6 +161,6 @@ final class ClusterResource implements HttpResource {
                 member.clientAddress(),
                 member.raftAddress(),
                 trouble,
-                log);
+                Voters.Log.of(member.nodeId(), trouble, leadersTrouble));
     }
 }

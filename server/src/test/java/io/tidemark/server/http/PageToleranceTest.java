@@ -24,7 +24,7 @@ class PageToleranceTest extends PageInBrowser {
     private static final Path LOG = Path.of("/log");
     private static final String FULL = TroubleWording.line(new Trouble.LogDiskFull(LOG, 16));
     private static final String STALLED = TroubleWording.line(new Trouble.LogStalled(LOG));
-    private static final String MAY_STOP = "the loss of one may stop Tidemark from saving offsets";
+    private static final String MAY_STOP = "Only 2 of the 3 voting nodes are healthy";
 
     @Test
     void aWarningBeforeADiskIsFullCostsNoTolerance() throws Exception {

@@ -26,11 +26,10 @@ export function judgeNodes(cluster, isPilot) {
     if (cluster.leader === "") {
         return {level: "warning", outage: "saving offsets pauses while another node takes over", summary, findings};
     }
-    const blocked = whyNoWrites(cluster);
-    if (blocked !== "") {
-        return {level: "failure", outage: "Tidemark cannot save offsets", summary: blocked, findings};
+    if (cluster.blocked) {
+        return {level: "failure", outage: "Tidemark cannot save offsets", summary: cluster.blocked, findings};
     }
-    return {level: findings.length === 0 ? "well" : "warning", summary: isPilot ? summary : `${summary} ${tolerance(cluster)}`, findings};
+    return {level: findings.length === 0 ? "well" : "warning", summary: isPilot ? summary : `${summary} ${cluster.tolerance}`, findings};
 }
 
 /** Returns the sentences about the leader and the majority. */
@@ -101,32 +100,4 @@ function responding({members}) {
     return members.length === 1
         ? "The Tidemark node is responding."
         : `${reachable} of ${members.length} Tidemark nodes ${reachable === 1 ? "is" : "are"} responding.`;
-}
-
-/** Returns why no write can succeed although there is a leader, or "". */
-function whyNoWrites(cluster) {
-    if (cluster.members.some(({name, log}) => name === cluster.leader && log === "FULL")) {
-        return `The disk is full on node ${cluster.leader}. Free some space there.`;
-    }
-    const stalled = voters(cluster).filter(({log}) => log === "STALLED").map(({name}) => name);
-    return voters(cluster).length - stalled.length < majority(cluster)
-        ? `A majority of the nodes must store each write, but none is stored on ${stalled.join(", ")}.`
-        : "";
-}
-
-/** Whether the cluster can count on a voter to store writes, and to lead. */
-function isDependable({reachable, role, log, behind}) {
-    return reachable && (role === "LEADER" || role === "FOLLOWER") && log === "OK" && behind <= ENTRIES_BEHIND_MAX;
-}
-
-function tolerance(cluster) {
-    const spare = voters(cluster).filter(isDependable).length - majority(cluster);
-    if (spare > 0) {
-        return `Tidemark tolerates the loss of ${count(spare, "node")}.`;
-    }
-    if (voters(cluster).filter(({reachable}) => reachable).length > majority(cluster)) {
-        return "Not all are healthy, so the loss of one may stop Tidemark from saving offsets.";
-    }
-    const which = cluster.members.length === 1 ? "it" : voters(cluster).length === 1 ? cluster.leader : "one more";
-    return `If ${which} fails, Tidemark cannot save offsets.`;
 }
