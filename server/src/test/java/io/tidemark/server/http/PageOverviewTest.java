@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PageOverviewTest extends PageInBrowser {
 
     @Test
-    void showsProtectionStakeGroupsLatestChangeAndNodes() throws Exception {
+    void showsProtectionGroupsLatestChangeAndNodes() throws Exception {
         page.respond(Map.of(
                 "/api/v1/report",
                 verdicts(withStake(verdict("a", "PROTECTED", ""), 20), withStake(verdict("b", "PROTECTED", ""), 340)),
@@ -44,9 +44,9 @@ class PageOverviewTest extends PageInBrowser {
         browser.awaitText("#overview .figures", "Tidemark nodes responding\n1 of 1");
         browser.awaitText(
                 "#overview-changes", "broker-a failed over from h1:1 to h2:1; Tidemark avoided 24 repeated messages");
-        assertThat(browser.text("#overview .figures"))
-                .contains("340 messages", "On b, if all consumers restart; 7 if they keep running")
-                .doesNotContain("1,200");
+        assertThat(browser.text("#overview"))
+                .as("only the report has estimates")
+                .doesNotContain("340");
         assertThat(browser.text("#overview-groups tbody")).startsWith("<b>billing</b>\tStalled");
         assertThat(browser.text("#views [aria-current]")).isEqualTo("Overview");
     }

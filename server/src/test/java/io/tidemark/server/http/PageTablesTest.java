@@ -28,21 +28,21 @@ class PageTablesTest extends PageInBrowser {
                         withStake(verdict("a", "PROTECTED", ""), 90),
                         withStake(verdict("b", "UNPROTECTED", ""), 5),
                         withStake(verdict("c", "PROTECTED", ""), 1_000))));
-        show("#view=brokers");
-        browser.awaitText("#protection", "Unprotected");
-        assertThat(keys("#protection")).containsExactly("b", "c", "a");
+        show("#view=report");
+        browser.awaitText("#report-brokers", "Unprotected");
+        assertThat(keys("#report-brokers")).containsExactly("b", "c", "a");
 
-        focus("#protection [data-sort=running] button");
+        focus("#report-brokers [data-sort=running] button");
         browser.type(TAB + ENTER);
 
-        assertThat(keys("#protection")).containsExactly("c", "a", "b");
-        assertThat(attribute("#protection [aria-sort]", "data-sort")).isEqualTo("restarted");
-        assertThat(attribute("#protection [aria-sort]", "aria-sort")).isEqualTo("descending");
+        assertThat(keys("#report-brokers")).containsExactly("c", "a", "b");
+        assertThat(attribute("#report-brokers [aria-sort]", "data-sort")).isEqualTo("restarted");
+        assertThat(attribute("#report-brokers [aria-sort]", "aria-sort")).isEqualTo("descending");
 
         browser.type(" ");
 
-        assertThat(keys("#protection")).containsExactly("b", "a", "c");
-        assertThat(attribute("#protection [aria-sort]", "aria-sort")).isEqualTo("ascending");
+        assertThat(keys("#report-brokers")).containsExactly("b", "a", "c");
+        assertThat(attribute("#report-brokers [aria-sort]", "aria-sort")).isEqualTo("ascending");
     }
 
     @Test

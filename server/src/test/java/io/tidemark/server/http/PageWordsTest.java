@@ -28,13 +28,15 @@ class PageWordsTest extends PageInBrowser {
     @ParameterizedTest
     @CsvSource({"'', #overview-brokers tbody", "#view=brokers, #protection tbody", "#view=report, #report-brokers tbody"
     })
-    void repeatsSayWhatTheyCountAndRaftStaysInTheNodesView(String view, String table) throws Exception {
+    void onlyTheReportHasRepeatsAndRaftStaysInTheNodesView(String view, String table) throws Exception {
         page.respond(Map.of("/api/v1/report", verdicts(withStake(verdict("a", "PROTECTED", ""), 177))));
 
         show(view);
 
-        browser.awaitText(table, "177 messages without Tidemark, 3 with it");
+        browser.awaitText(table, "Protected");
         browser.awaitText("#headline", "Consumers");
+        assertThat(browser.text("main").contains("177 messages without Tidemark, 3 with it"))
+                .isEqualTo(view.equals("#view=report"));
         assertThat(browser.text("main")).doesNotContainPattern("(?i)\\b(leader|voters?|members?|term|entries|raft)\\b");
     }
 
@@ -125,8 +127,9 @@ class PageWordsTest extends PageInBrowser {
         ((ObjectNode) broker.get("members").get(0)).put("role", "master").put("verdict", "PROTECTED");
         page.respond(Map.of("/api/v1/report", verdicts(broker)));
         show("#view=brokers");
-        browser.awaitText("#protection tbody", "not assured now");
-        assertThat(browser.text("#replicas tbody")).contains("only in its own restart");
+        browser.awaitText("#replicas tbody", "only in its own restart");
+        show("#view=report");
+        browser.awaitText("#report-brokers tbody", "not assured now");
     }
 
     private static void assertPilotIsIndependent() throws Exception {

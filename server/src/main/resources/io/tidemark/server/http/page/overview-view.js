@@ -1,4 +1,4 @@
-/** The first screen: skipped messages, protection, the repeats of a failover, the worst groups, the latest changes and the nodes. */
+/** The first screen: skipped messages, protection, the worst groups, the latest changes and the nodes. */
 
 import {askPages} from "./ask.js";
 import {attentionCount, lagText, statusCell} from "./lag.js";
@@ -9,7 +9,7 @@ import {fillFigures} from "./figures.js";
 import {fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
 import {nodeState} from "./nodes.js";
-import {brokerCell, noReport, repeatsCell, stateCell} from "./protection.js";
+import {brokerCell, noReport, stateCell} from "./protection.js";
 import {showSkips} from "./skips-view.js";
 
 const PANEL_ROWS = 5;
@@ -40,7 +40,6 @@ export class OverviewView {
         setText(this.#section.querySelector(".skips header a"), open.length > SKIPS_SHOWN ? `All ${number(open.length)} in the report` : "Cause and prevention");
         fillFigures(this.#section.querySelector(".figures"), [
             {label: "Brokers protected", href: hrefOf({view: "brokers"}), ...protectionFigure(report)},
-            {label: "A failover without Tidemark repeats", href: hrefOf({view: "report"}), ...stakeFigure(report)},
             {label: "Groups that need attention", href: hrefOf({view: "groups"}), ...groupsFigure(groups, report)},
             {label: "Tidemark nodes responding", href: hrefOf({view: "cluster"}), ...nodesFigure(cluster)},
         ]);
@@ -53,7 +52,7 @@ export class OverviewView {
             {lags: group.series.lags},
         ]), groups.why ?? "No group has committed an offset yet.");
         fillPanel("overview-brokers", report.brokers.slice(0, PANEL_ROWS).map((broker) =>
-            [brokerCell(broker), stateCell(broker), repeatsCell(broker.restarted, broker).text]), report.conclusion);
+            [brokerCell(broker), stateCell(broker)]), report.conclusion);
         fillPanel("overview-nodes", cluster.members.map((member) => [member.name, nodeState(member)]), "The nodes are not known.");
     }
 
@@ -105,15 +104,6 @@ function protectionFigure({brokers, fixes, skipped, why}) {
         unit: `of ${number(brokers.length)}`,
         sign: skipped ? "warning" : stateCell(brokers[0]).sign,
         note: fixes.length > 0 ? `${count(fixes.length, "thing")} to fix.` : skipped ? "Messages were skipped." : noFix,
-    };
-}
-
-function stakeFigure({brokers, mostAtStake}) {
-    const {restarted, running} = brokers.find(({broker}) => broker === mostAtStake) ?? {};
-    return restarted === undefined ? {value: "–", note: "No figure is reported."} : {
-        value: number(restarted.meanWithout),
-        unit: "messages",
-        note: `On ${mostAtStake}, if all consumers restart${running === null ? "" : `; ${number(running.meanWithout)} if they keep running`}.`,
     };
 }
 

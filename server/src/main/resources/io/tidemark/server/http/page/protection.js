@@ -25,7 +25,7 @@ export function brokerCell({broker}) {
 }
 
 /** Returns the cell with the mean repeats of a failover. They are from the past, so a broker in trouble may not keep them. */
-export function repeatsCell(repeats, {state}) {
+function repeatsCell(repeats, {state}) {
     if (repeats === null) {
         return {text: "–"};
     }
@@ -54,9 +54,15 @@ function remedyCell(remedy) {
     return command === undefined ? remedy : {text: `${text}:`, command};
 }
 
-// The columns of three PagedTables.
+// The columns of four PagedTables.
 
 export const BROKERS = {
+    cells: (broker) => [brokerCell(broker), stateCell(broker), number(broker.members.length)],
+    name: ({broker}) => broker,
+    orders: {state: ({state}) => -Object.keys(STATES).indexOf(state), name: ({broker}) => broker},
+};
+
+export const REPEATS = {
     cells: (broker) => [
         brokerCell(broker),
         stateCell(broker),
@@ -64,10 +70,9 @@ export const BROKERS = {
         repeatsCell(broker.restarted, broker),
         broker.restarted === null ? "" : `last ${period(broker.periodMillis)}`,
     ],
-    name: ({broker}) => broker,
+    name: BROKERS.name,
     orders: {
-        state: ({state}) => -Object.keys(STATES).indexOf(state),
-        name: ({broker}) => broker,
+        ...BROKERS.orders,
         running: ({running}) => running?.meanWithout ?? -1,
         restarted: ({restarted}) => restarted?.meanWithout ?? -1,
     },

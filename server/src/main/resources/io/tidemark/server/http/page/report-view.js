@@ -1,6 +1,6 @@
 /** The node's report on what Tidemark gains. */
 
-import {BROKERS, FAILOVERS, failoversOf, FIXES, lossCells, noReport} from "./protection.js";
+import {FAILOVERS, failoversOf, FIXES, lossCells, noReport, REPEATS} from "./protection.js";
 import {fillSteps, fillTable, setText} from "./rows.js";
 import {hrefOf} from "./address.js";
 import {count} from "./words.js";
@@ -10,7 +10,7 @@ import {showSkips} from "./skips-view.js";
 export class ReportView {
 
     #report = noReport("Loading …");
-    #brokers = new PagedTable(document.querySelector("#report-brokers table"), BROKERS);
+    #brokers = new PagedTable(document.querySelector("#report-brokers table"), REPEATS);
     #fixes = new PagedTable(document.querySelector("#report-fixes table"), FIXES);
     #failovers = new PagedTable(document.querySelector("#report-failovers table"), FAILOVERS);
 

@@ -76,7 +76,7 @@ public record Playground(Duration lifetime, PrintWriter out) implements Scenario
 
                 The playground is running. Open http://%1$s/
 
-                The overview shows whether the broker is protected, and what a failover would repeat. Within a minute, %2$s is
+                The overview shows whether the broker is protected, and the report what a failover would repeat. Within a minute, %2$s is
                 healthy, %3$s is slow, %4$s is stuck on a message, %5$s is stopped, and %6$s sends
                 everything to its dead-letter queue.
 
