@@ -89,7 +89,7 @@ class CommandReferenceTest {
                 .distinct()
                 .collect(joining(", "));
         if (!others.isEmpty()) {
-            lines.addAll(List.of("", "Shared options: " + others + "."));
+            lines.addAll(List.of("", "It also takes " + others + "."));
         }
         return lines;
     }

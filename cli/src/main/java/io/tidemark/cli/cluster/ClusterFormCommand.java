@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
         name = "form",
         description = {
             "Bootstraps a new, empty cluster.",
-            "Every member must run with waitWhenEmpty=true and an empty data directory. Waits for nodes that "
-                    + "are not up yet. Changes nothing if the cluster exists. If a cluster has lost all its data, "
+            "Every member must run with waitWhenEmpty=true and an empty data directory. The command waits for nodes that "
+                    + "are not up yet, and changes nothing if the cluster exists. If a cluster has lost all its data, "
                     + "use 'tidemark restore' instead."
         },
         footerHeading = "%nExample:%n",
