@@ -391,7 +391,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Group {{ $labels.group }} fails many of its messages in {{ $labels.job }}'
-          description: 'At least a quarter of the messages that it gets are retries. Check the logs of its consumers.'
+          description: 'At least a quarter of the messages that it gets are retries or become dead letters. Check the logs of its consumers.'
           runbook: docs/operating/troubleshooting.md#tidemarkgroupfailing
 
       - alert: TidemarkBrokerSkippedMessages

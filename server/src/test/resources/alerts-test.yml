@@ -490,7 +490,7 @@ tests:
           - exp_labels: {severity: warning, job: tidemark, group: billing}
             exp_annotations:
               summary: 'Group billing fails many of its messages in tidemark'
-              description: 'At least a quarter of the messages that it gets are retries. Check the logs of its consumers.'
+              description: 'At least a quarter of the messages that it gets are retries or become dead letters. Check the logs of its consumers.'
               runbook: docs/operating/troubleshooting.md#tidemarkgroupfailing
       - alertname: TidemarkBrokerSkippedMessages
         eval_time: 6m

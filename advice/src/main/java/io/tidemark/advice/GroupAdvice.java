@@ -241,8 +241,8 @@ public final class GroupAdvice {
 
     private void explainLosses() {
         if (summary.retriedPercent() != null) {
-            add("Retries are " + summary.retriedPercent()
-                    + " % of the messages that it gets. The consumers' logs say why they fail. After"
+            add("Its consumers fail " + summary.retriedPercent()
+                    + " % of the messages that they get, and their logs say why. After"
                     + " its last retry, a message becomes a dead letter.");
         }
         if (orZero(summary.deadLettersPerMinute()) > 0) {

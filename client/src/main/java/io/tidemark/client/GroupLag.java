@@ -63,9 +63,9 @@ public sealed interface GroupLag permits Results.Group {
     /** Returns the time until no message is unread at those rates. Empty if they are unknown, or the group does not catch up. */
     Optional<Duration> catchUpTime();
 
-    /** Returns the share of retries among the messages that the group gets, if it is at least 25 %. */
+    /** Returns the share of retries and dead letters among the messages that the group gets, if it is at least 25 %. */
     Optional<Integer> retriedPercent();
 
-    /** Returns whether the group is stopped, and has not moved for an hour. It then no longer needs attention. */
-    boolean isAbandoned();
+    /** Returns whether {@code tidemark status} and the web page warn of the group. They do not once it has been stopped for an hour. */
+    boolean needsAttention();
 }

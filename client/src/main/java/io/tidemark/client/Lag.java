@@ -9,6 +9,7 @@ import io.tidemark.core.protocol.lag.DescribeGroupLagRequestHeader;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
+import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagOrder;
 import io.tidemark.core.protocol.lag.LagPaging;
 import java.time.Duration;
@@ -140,7 +141,8 @@ public final class Lag {
                 Optional.ofNullable(group.outPerSecond()),
                 duration(group.catchUpMillis()),
                 Optional.ofNullable(group.retriedPercent()),
-                Boolean.TRUE.equals(group.abandoned()));
+                Objects.requireNonNullElse(
+                        group.needsAttention(), group.status().severity() >= GroupStatus.LAGGING.severity()));
     }
 
     private static PositionLag position(String group, GroupLagBody.Position at) {

@@ -87,7 +87,7 @@ final class Results {
             Optional<Double> outPerSecond,
             Optional<Duration> catchUpTime,
             Optional<Integer> retriedPercent,
-            boolean isAbandoned)
+            boolean needsAttention)
             implements GroupLag {}
 
     record QueueLag(

@@ -11,7 +11,6 @@ import io.tidemark.client.GroupFilter;
 import io.tidemark.client.GroupLag;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.core.protocol.lag.GroupStatus;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +64,7 @@ record SiteStatus(ClusterView cluster, @Nullable SiteReport report, List<GroupLa
                         "The " + (report == null ? "brokers and " : "") + "groups are not checked: " + e.getMessage()));
             }
         }
-        groups.stream().filter(SiteStatus::needsAttention).forEach(group -> findings.add(ofGroup(group)));
+        groups.stream().filter(GroupLag::needsAttention).forEach(group -> findings.add(ofGroup(group)));
         if (report != null) {
             report.fixes().stream()
                     .filter(fix -> fix.urgency() != Fix.Urgency.ADVICE)
@@ -85,10 +84,6 @@ record SiteStatus(ClusterView cluster, @Nullable SiteReport report, List<GroupLa
             findings.add(new Finding("skips", report.skipped(), "tidemark", "redeliver"));
         }
         return new SiteStatus(cluster, report, groups, findings);
-    }
-
-    private static boolean needsAttention(GroupLag group) {
-        return ShownStatus.of(group).severity() >= GroupStatus.LAGGING.severity() && !group.isAbandoned();
     }
 
     private static Finding ofGroup(GroupLag group) {

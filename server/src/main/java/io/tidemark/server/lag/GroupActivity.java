@@ -8,10 +8,10 @@ final class GroupActivity {
     /** The totals are noted at this interval. A rate starts at the note before the last, which is thus 30 to 60 s old. */
     private static final long NOTE_MILLIS = 30_000;
 
-    /** A group is failing if this share of the messages that it gets are retries, and they are at least so many. */
+    /** A group is failing if this share of the messages that it gets are retries or become dead letters, and they are at least so many. */
     private static final int FAILING_PERCENT = 25;
 
-    private static final long RETRIES_MIN = 10;
+    private static final long FAILURES_MIN = 10;
 
     /** Retries come in waves, with growing pauses. A failing group stays so for this long while it gets too few messages to judge it. */
     private static final long FAILING_MILLIS = 10 * 60_000;
@@ -21,8 +21,13 @@ final class GroupActivity {
 
     private record Failure(int percent, long millis) {}
 
-    /** The sums over a group's reported queues at one time. Its retry topics count only in {@code queues} and in {@code retried}, their read messages. */
-    record Totals(long millis, long queues, long ends, long unread, long retried) {
+    /**
+     * The sums over a group's reported queues at one time. Its retry topics count only in {@code queues} and in {@code retried}, their
+     * read messages.
+     *
+     * @param deadLetters negative if unknown
+     */
+    record Totals(long millis, long queues, long ends, long unread, long retried, long deadLetters) {
         private long read() {
             return ends - unread;
         }
@@ -67,16 +72,19 @@ final class GroupActivity {
 
     private void judge(String group, Seen seen) {
         long retries = seen.last().retried() - seen.base().retried();
-        long all = retries + seen.last().read() - seen.base().read();
-        if (retries >= RETRIES_MIN && 100 * retries >= FAILING_PERCENT * all) {
+        long deadBefore = seen.base().deadLetters();
+        long failures = retries + (deadBefore < 0 ? 0 : Math.max(0, seen.last().deadLetters() - deadBefore));
+        // A message becomes a dead letter before the offset passes it.
+        long all = Math.max(failures, retries + seen.last().read() - seen.base().read());
+        if (failures >= FAILURES_MIN && 100 * failures >= FAILING_PERCENT * all) {
             failing.put(
-                    group, new Failure((int) (100 * retries / all), seen.last().millis()));
-        } else if (all >= RETRIES_MIN && 100 * retries < FAILING_PERCENT * all) {
+                    group, new Failure((int) (100 * failures / all), seen.last().millis()));
+        } else if (all >= FAILURES_MIN && 100 * failures < FAILING_PERCENT * all) {
             failing.remove(group);
         }
     }
 
-    /** Returns the share of retries among a failing group's messages, or 0 if the group is not failing. */
+    /** Returns the share of retries and dead letters among a failing group's messages, or 0 if the group is not failing. */
     int retriedPercent(String group) {
         Failure failure = failing.get(group);
         return failure == null ? 0 : failure.percent();

@@ -215,7 +215,7 @@ public final class GroupTally {
 
     /** Returns the sums from whose change the group's rates follow. */
     GroupActivity.Totals totals(long nowMillis) {
-        return new GroupActivity.Totals(nowMillis, reportedQueues, ends, unread, retried);
+        return new GroupActivity.Totals(nowMillis, reportedQueues, ends, unread, retried, deadLetters());
     }
 
     boolean hasRow(String key) {
@@ -288,6 +288,11 @@ public final class GroupTally {
                 rates.isKnown() ? rates.outPerSecond() : null,
                 orNull(possible(rates).catchUpMillis()),
                 retriedPercent == 0 ? null : retriedPercent,
-                (status == GroupStatus.STOPPED && nowMillis - movedMillis() >= ABANDONED_MILLIS) ? true : null);
+                needsAttention(nowMillis));
+    }
+
+    private boolean needsAttention(long nowMillis) {
+        boolean isAbandoned = status == GroupStatus.STOPPED && nowMillis - movedMillis() >= ABANDONED_MILLIS;
+        return standing().severity() >= GroupStatus.LAGGING.severity() && !isAbandoned;
     }
 }

@@ -96,7 +96,7 @@ final class GroupMetrics {
                 Group::deadLettersPerMinute);
         perGroup(
                 "retried_percent",
-                "The share of retries among the messages that a failing `group` gets. The series is absent for any other group.",
+                "The share of retries and dead letters among the messages that a failing `group` gets. The series is absent for any other group.",
                 group -> group.reading().retriedPercent() == 0
                         ? PositionStanding.UNKNOWN
                         : group.reading().retriedPercent());

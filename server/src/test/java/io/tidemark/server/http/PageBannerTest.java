@@ -7,6 +7,7 @@ import static io.tidemark.server.http.PageResponses.group;
 import static io.tidemark.server.http.PageResponses.listing;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,18 @@ class PageBannerTest extends PageInBrowser {
     }
 
     @Test
+    void bannerWarnsOfEachGroupThatTheNodeMarks() throws Exception {
+        ObjectNode group = group("a", OK).put("needsAttention", true);
+        group.putObject("causes").putArray("unsubscribed").add("refunds");
+        page.respond(Map.of("/api/v1/lag", listing(group)));
+
+        show("");
+
+        browser.awaitText("#headline", "Consumer groups need attention");
+        assertThat(browser.text("#verdict-groups")).isEqualTo("1 group with offsets in unsubscribed topics");
+    }
+
+    @Test
     void bannerIsNotGreenWhileTheGroupsCannotBeRead() throws Exception {
         page.reject("/api/v1/lag", 403, "no permission");
 
@@ -50,7 +63,7 @@ class PageBannerTest extends PageInBrowser {
                 "/api/v1/report",
                 PageResponses.verdicts(PageResponses.verdict("a", "PROTECTED", "")),
                 "/api/v1/lag",
-                listing(group("old", STOPPED).put("abandoned", true).put("expired", 5))));
+                listing(group("old", STOPPED).put("needsAttention", false).put("expired", 5))));
         show("");
         browser.awaitText("#overview-groups", "old");
         browser.awaitText("#headline", "Consumers' offsets are protected in a failover");

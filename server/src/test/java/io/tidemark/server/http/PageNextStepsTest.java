@@ -143,8 +143,13 @@ class PageNextStepsTest extends PageInBrowser {
     }
 
     @Test
-    void groupThatSendsEverythingToItsDeadLetterQueueDoesNotLookHealthy() throws Exception {
-        serve(group("mail", OK).put("deadLetters", 1_296).put("deadLettersPerMinute", 60), position("", 0, OK));
+    void groupWithNewDeadLettersDoesNotLookHealthy() throws Exception {
+        serve(
+                group("mail", OK)
+                        .put("deadLetters", 1_296)
+                        .put("deadLettersPerMinute", 60)
+                        .put("needsAttention", true),
+                position("", 0, OK));
 
         show("#view=groups");
 
@@ -162,7 +167,9 @@ class PageNextStepsTest extends PageInBrowser {
 
     @Test
     void messagesThatExpiredUnreadAreShown() throws Exception {
-        serve(group("audit", OK).put("expired", 300), position("", 0, OK).put("expired", 300));
+        serve(
+                group("audit", OK).put("expired", 300).put("needsAttention", true),
+                position("", 0, OK).put("expired", 300));
 
         show("#view=groups");
 
@@ -189,7 +196,7 @@ class PageNextStepsTest extends PageInBrowser {
 
     @Test
     void lostResetNeedsAttention() throws Exception {
-        ObjectNode group = group("g", OK);
+        ObjectNode group = group("g", OK).put("needsAttention", true);
         group.putObject("causes").putArray("reset-lost").add("orders");
         serve(group, position("", 0, OK));
 

@@ -35,8 +35,31 @@ final class PageResponses {
     static ObjectNode group(String name, GroupStatus status) {
         LagSeries series = new LagSeries(NOW, 10_000, List.of(10L, 1_200L));
         return JSON.valueToTree(new GroupLagSummary(
-                name, 1, 4, 1, NOW, NOW, status, 1_200L, 45_000L, 0, series, null, null, null, null, null, null, null,
-                null, null, null, null, null, null, null));
+                name,
+                1,
+                4,
+                1,
+                NOW,
+                NOW,
+                status,
+                1_200L,
+                45_000L,
+                0,
+                series,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                status.severity() >= GroupStatus.LAGGING.severity()));
     }
 
     /** Returns a position in the topic orders, at offset 4,711. */

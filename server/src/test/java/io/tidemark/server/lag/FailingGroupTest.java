@@ -29,6 +29,7 @@ class FailingGroupTest {
     private long sequence;
     private long fresh;
     private long retries;
+    private long deadLetters = 5_000;
 
     @AutoClose
     private final NodeLag lag =
@@ -54,6 +55,19 @@ class FailingGroupTest {
         read(topic, messages, retried);
 
         LagSample.Group group = read(topic, 0, 0);
+
+        assertThat(group.status()).isEqualTo(status);
+        assertThat(group.reading().retriedPercent()).isEqualTo(percent);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, FAILING, 100", "103, FAILING, 100", "40, FAILING, 40", "20, IDLE, 0"})
+    void aGroupWithoutRetriesFailsByItsDeadLetters(long dead, GroupStatus status, int percent) {
+        read("%RETRY%billing", 0, 0);
+        deadLetters += dead;
+        read("%RETRY%billing", 100, 0);
+
+        LagSample.Group group = read("%RETRY%billing", 0, 0);
 
         assertThat(group.status()).isEqualTo(status);
         assertThat(group.reading().retriedPercent()).isEqualTo(percent);
@@ -91,7 +105,14 @@ class FailingGroupTest {
                 false,
                 Map.of("orders", List.of(new Queue(0, 0, fresh)), retryTopic, List.of(new Queue(0, 0, retries))),
                 Map.of(),
-                new QueueDetails(false, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of()));
+                new QueueDetails(
+                        false,
+                        Map.of(),
+                        Map.of("billing", new QueueDetails.Group(1, deadLetters, 0)),
+                        Map.of(),
+                        Map.of(),
+                        Map.of(),
+                        Map.of()));
         assertThat(lag.report("", store.claims().get(0).token(), ++sequence, report.encode())
                         .join())
                 .isEmpty();

@@ -24,7 +24,6 @@ import io.tidemark.table.FrozenOffsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -165,8 +164,8 @@ class ReadingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PAUSED, 3599999,", "PAUSED, 3600000, true", "GROUP_MISSING, 3600000,"})
-    void onlyAGroupThatHasBeenStoppedForAnHourIsAbandoned(LagCause cause, long idleMillis, @Nullable Boolean abandoned)
+    @CsvSource({"PAUSED, 3599999, true", "PAUSED, 3600000, false", "GROUP_MISSING, 3600000, true"})
+    void onlyAGroupThatHasBeenStoppedForAnHourNeedsNoAttention(LagCause cause, long idleMillis, boolean needsAttention)
             throws Exception {
         causes.put(ROW, List.of(new QueueDetails.Cause(0, cause.code())));
         sample();
@@ -177,7 +176,7 @@ class ReadingTest {
         GroupLagSummary summary =
                 tally.summary(LagSeries.EMPTY, GroupRates.UNKNOWN, status -> status, tally.movedMillis() + idleMillis);
 
-        assertThat(summary.abandoned()).isEqualTo(abandoned);
+        assertThat(summary.needsAttention()).isEqualTo(needsAttention);
     }
 
     @Test

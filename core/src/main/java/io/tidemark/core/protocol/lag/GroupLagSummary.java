@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     two, it covers the whole group
  * @param outPerSecond the rate at which the group has read in that time
  * @param catchUpMillis the time until no message is unread, at those rates; null if they are unknown or it never is
- * @param retriedPercent the share of retries among the messages that a failing group gets; null for any other group
- * @param abandoned true if the group has been stopped for so long that it needs no attention; otherwise null
+ * @param retriedPercent the share of retries and dead letters among the messages that a failing group gets; null for any other group
+ * @param needsAttention whether the page and {@code tidemark status} warn of the group; null from a node of 0.8.0
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record GroupLagSummary(
@@ -58,7 +58,7 @@ public record GroupLagSummary(
         @Nullable Double outPerSecond,
         @Nullable Long catchUpMillis,
         @Nullable Integer retriedPercent,
-        @Nullable Boolean abandoned) {
+        @Nullable Boolean needsAttention) {
     public GroupLagSummary {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(status, "status");

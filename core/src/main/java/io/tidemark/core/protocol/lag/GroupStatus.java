@@ -46,7 +46,7 @@ public enum GroupStatus {
      */
     IDLE(0),
     /**
-     * At least a quarter of the messages that the group gets are retries.
+     * At least a quarter of the messages that the group gets are retries, or become dead letters.
      *
      * <p>Follow "TidemarkGroupFailing".
      */

@@ -40,20 +40,15 @@ export function hasCause(item, cause) {
 /** Whether groups that need attention may follow the first page of a listing with the worst groups. */
 export function isCut({groups, next}) {
     const last = groups.at(-1);
-    return next !== null && (needsAttention(last) || statusOf(last).sign === "warning");
+    return next !== null && (last.needsAttention || BEHIND.includes(last.status));
 }
 
 /** Returns {least, exact}: how many groups need attention, from the first page of a listing with the worst groups. */
 export function attentionCount(listing) {
     const {groups, statuses, unknown = 0} = listing;
-    const behind = BEHIND.reduce((sum, status) => sum + (statuses[status] ?? 0), 0);
-    const others = groups.filter((group) => needsAttention(group) && !BEHIND.includes(group.status)).length;
-    return {least: Math.max(behind + others, unknown), exact: !isCut(listing)};
-}
-
-function needsAttention(group) {
-    return BEHIND.includes(group.status) || isUnknown(group) || hasDeadLetters(group) || group.expired > 0 || group.stranded > 0
-        || hasCause(group, "reset-lost");
+    const behind = (group) => BEHIND.includes(group.status);
+    const unlisted = BEHIND.reduce((sum, status) => sum + (statuses[status] ?? 0), 0) - groups.filter(behind).length;
+    return {least: Math.max(groups.filter((group) => group.needsAttention).length + unlisted, unknown), exact: !isCut(listing)};
 }
 
 /** Whether a group's last commit says something about its consumers. The broker plug-in writes only changed offsets. */
@@ -77,7 +72,7 @@ export function statusOf(item) {
         return {...reported, text: "Paused", sign: "stopped", meaning: "An operator has set consumeEnable=false."};
     }
     if (item.status === "FAILING") {
-        return {...reported, note: `${item.retriedPercent} % retries`};
+        return {...reported, note: `${item.retriedPercent} % fail`};
     }
     // The node's status looks only at offsets, which also advance past lost messages.
     const calm = item.status === "OK" || item.status === "IDLE";

@@ -7,7 +7,7 @@ export const MEANINGS = {
     STOPPED: "A message has waited for 30 s, and no consumer is reading the queue.",
     REWOUND: "The group is reading messages again.",
     IDLE: "The offset has not moved for a minute, and Tidemark knows of no waiting message.",
-    FAILING: "At least a quarter of the messages that the group gets are retries.",
+    FAILING: "At least a quarter of the messages that the group gets are retries, or become dead letters.",
     UNPROTECTED: "In a failover or restart, consumers could repeat or skip messages as without Tidemark.",
     UNKNOWN: "Tidemark cannot tell whether the broker is protected, usually because a replica is down, is starting or cannot reach Tidemark.",
     NOT_COVERED: "The broker is not protected, because none of its replicas reports to Tidemark.",

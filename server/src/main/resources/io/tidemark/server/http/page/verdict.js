@@ -5,7 +5,7 @@
  * offsets), and "unknown" (the groups or brokers could not be checked).
  */
 
-import {hasCause, hasDeadLetters, isCut, isUnknown} from "./lag.js";
+import {attentionCount, hasCause, hasDeadLetters, isCut, isUnknown} from "./lag.js";
 import {hrefOf} from "./address.js";
 import {judgeNodes} from "./nodes.js";
 import {noReport, URGENCIES} from "./protection.js";
@@ -39,7 +39,7 @@ export function judge(cluster, report = noReport("The brokers are loading."), gr
             ? verdict(nodes.level, `Consumers are not affected, but ${nodes.outage}`)
             : verdict(nodes.level, `Brokers keep serving consumers, but ${nodes.outage}`, nodes.level === "failure" && outageRisk(report));
     }
-    const harm = waitingMessages(listing) ?? failingMessages(listing) ?? missingProtection(report, isPilot) ?? otherWarning(links, report);
+    const harm = waitingMessages(listing) ?? failingMessages(listing) ?? missingProtection(report, isPilot) ?? otherWarning(listing, report);
     if (harm !== undefined) {
         return verdict("warning", harm);
     }
@@ -142,8 +142,8 @@ function missingProtection({brokers, fixes}, isPilot) {
         : `Consumers' offsets may not be protected in a failover of ${someOf(unknown)}`;
 }
 
-function otherWarning(links, {fixes}) {
-    if (links.length > 0) {
+function otherWarning(listing, {fixes}) {
+    if (listing !== undefined && attentionCount(listing).least > 0) {
         return "Consumer groups need attention";
     }
     return fixes.some(({urgency}) => urgency !== "ADVICE") ? "Consumers may be affected by a problem on a broker" : undefined;
@@ -160,7 +160,7 @@ function linksToBrokers({fixes, skipped}) {
 
 /** Leaves out the groups that would keep the summary amber for good. The list of groups still has them. */
 function withoutAbandoned(listing) {
-    const groups = listing.groups.filter(({abandoned}) => !abandoned);
+    const groups = listing.groups.filter(({status, needsAttention}) => needsAttention || status !== "STOPPED");
     const stopped = Math.max(0, (listing.statuses.STOPPED ?? 0) - (listing.groups.length - groups.length));
     return {...listing, groups, cut: isCut(listing), statuses: {...listing.statuses, STOPPED: stopped}};
 }
@@ -186,6 +186,7 @@ function groupLinks({groups, statuses, unknown, cut}) {
         ...listed("with dead letters", groups.filter(hasDeadLetters)),
         ...listed("with expired messages", groups.filter(({expired}) => expired > 0)),
         ...listed("with messages in removed queues", groups.filter(({stranded}) => stranded > 0)),
+        ...listed("with offsets in unsubscribed topics", groups.filter((group) => hasCause(group, "unsubscribed"))),
         ...listed("with a lost reset", groups.filter((group) => hasCause(group, "reset-lost"))),
     ];
 }

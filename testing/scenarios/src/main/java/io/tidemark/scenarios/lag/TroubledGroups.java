@@ -64,8 +64,9 @@ final class TroubledGroups {
                     "dead letters",
                     FAILING,
                     group -> Objects.equals(group.deadLetters(), 2 * MESSAGES) && Objects.equals(group.lag(), 0L));
+            statuses.await(FAILING, GroupStatus.FAILING);
             String list = tools.tidemark("groups", "list", "--topic", TOPIC);
-            requireEqual("a warning in " + list, list.contains("but dead letters"), true);
+            requireEqual("a warning in " + list, list.contains("FAILING"), true);
             String metric = "tidemark_group_dead_letters{group=\"" + FAILING + "\"} " + 2 * MESSAGES;
             Tidemark.awaitValue(
                     metric,

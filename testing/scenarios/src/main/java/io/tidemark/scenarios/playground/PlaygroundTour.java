@@ -113,12 +113,18 @@ public final class PlaygroundTour implements Scenario {
 
         private void inspectGroups() throws IOException, InterruptedException {
             show("#view=groups");
-            Map<String, String> statuses =
-                    Map.of(Shop.HEALTHY, "OK", Shop.SLOW, "LAGGING", Shop.STUCK, "STALLED", Shop.STOPPED, "STOPPED");
-            stage.report().check("the page shows " + statuses + ", and dead letters", () -> {
-                statuses.forEach(this::awaitStatus);
-                awaitRow(Shop.FAILING, "dead");
-            });
+            Map<String, String> statuses = Map.of(
+                    Shop.HEALTHY,
+                    "OK",
+                    Shop.SLOW,
+                    "LAGGING",
+                    Shop.STUCK,
+                    "STALLED",
+                    Shop.STOPPED,
+                    "STOPPED",
+                    Shop.FAILING,
+                    "FAILING");
+            stage.report().check("the page shows " + statuses, () -> statuses.forEach(this::awaitStatus));
             saveScreenshots("groups");
             stage.report().check("2: the command line and the page name the stuck queue's consumer", () -> {
                 String output = runStep(2);
