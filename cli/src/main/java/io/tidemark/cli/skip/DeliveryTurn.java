@@ -28,7 +28,7 @@ record DeliveryTurn(TidemarkClient client, Operation operation, Instant planned)
     private static final String BEGINS = "redelivery";
     private static final Set<String> KINDS = Set.of(BEGINS, "delivered");
 
-    /** Announces the delivery of a skip. This also ensures that nothing is sent unless the nodes accept this account's records. */
+    /** Announces the delivery of a skip, once for its broker, group and topic. This also ensures that nothing is sent unless the nodes accept this account's records. */
     void take(Skip skip) throws TidemarkException, CommandFailedException {
         // A run that gives way here leaves no announcement, which would hold up the next one.
         requireNoOtherRun(skip, Long.MAX_VALUE);
@@ -39,9 +39,7 @@ record DeliveryTurn(TidemarkClient client, Operation operation, Instant planned)
     private void requireNoOtherRun(Skip skip, long beforeRevision) throws TidemarkException, CommandFailedException {
         HistoryQuery recent = HistoryQuery.ofGroup(skip.group()).since(planned.minus(SILENCE));
         if (client.history().events(recent).items().stream()
-                .anyMatch(event -> event.revision() < beforeRevision
-                        && event.operation() != operation.id()
-                        && delivers(event, skip))) {
+                .anyMatch(event -> event.revision() < beforeRevision && delivers(event, skip))) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
                     "another run is sending the messages of group " + new FreeText(skip.group())

@@ -281,12 +281,13 @@ public final class RedeliverCommand implements Callable<Integer> {
     private void carryOut(List<Delivery> deliveries, DeliveryTurn turn)
             throws TidemarkException, CommandFailedException {
         long revision = 0;
-        Set<Skip> begun = new HashSet<>();
+        Set<List<String>> begun = new HashSet<>();
         try (Progress progress = new Progress(terminal, "sending", messages(deliveries));
                 Interruption interruption = new Interruption()) {
             for (Delivery delivery : deliveries) {
-                if (!interruption.isRequested() && begun.add(delivery.skip())) {
-                    turn.take(delivery.skip());
+                Skip skip = delivery.skip();
+                if (!interruption.isRequested() && begun.add(List.of(skip.broker(), skip.group(), skip.topic()))) {
+                    turn.take(skip);
                 }
                 revision = Math.max(revision, delivery.carryOut(turn.operation(), progress, interruption::isRequested));
             }
