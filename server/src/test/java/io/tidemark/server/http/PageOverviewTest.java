@@ -52,6 +52,16 @@ class PageOverviewTest extends PageInBrowser {
     }
 
     @Test
+    void aPhoneShowsEachBrokersState() throws Exception {
+        page.respond(Map.of("/api/v1/report", verdicts(verdict("a", "UNPROTECTED", ""))));
+        browser.emulate(390, "light");
+
+        show("");
+
+        browser.awaitText("#overview-brokers tbody", "Unprotected");
+    }
+
+    @Test
     void pilotCountsTheBrokersThatAreReady() throws Exception {
         page.respond(
                 Map.of("/api/v1/report", verdicts(observer("a"), notCovered("b").put("observing", true))));

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.lag;
 
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
@@ -50,7 +51,10 @@ final class StatusWatch {
         List<GroupLagSummary> found = new ArrayList<>();
         for (ClusterNode node : stage.tidemark().cluster().nodes()) {
             byte[] body = stage.remoting()
-                    .call(node.address().toString(), RequestCode.LIST_GROUP_LAG, Map.of("consistency", "stale"))
+                    .call(
+                            node.address().toString(),
+                            RequestCode.LIST_GROUP_LAG,
+                            Map.of("consistency", "stale", FieldName.KNOWS_FAILING, "true"))
                     .getBody();
             for (GroupLagSummary summary : GroupLagListBody.decode(body).groups()) {
                 seen.computeIfAbsent(summary.group(), name -> ConcurrentHashMap.newKeySet())
