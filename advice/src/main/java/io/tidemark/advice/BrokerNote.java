@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
  * @param kind "" if the text names none
  */
 public record BrokerNote(String kind, String sentence, Map<String, String> facts) {
+    /** The kind of the note with which {@code tidemark redeliver} announces its messages. */
+    public static final String REDELIVERY = "redelivery";
+
     /** A reason may have been cut off within its facts. */
     private static final Pattern PARTS = Pattern.compile("(?s)(?:([a-z-]+): )?(.*?)(?: \\((\\w+=[^()]*)\\)?)?");
 
@@ -46,7 +49,7 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
         }
         return switch (kind.equals("CLAIM") ? parse(reason).kind() : "") {
             case "skipped" -> "skipped messages";
-            case "redelivery", "delivered" -> "redelivery";
+            case REDELIVERY, "delivered" -> "redelivery";
             case "dismissed" -> "dismissal";
             case "mixed-filters" -> "filters";
             default -> kind.toLowerCase(Locale.ROOT);
@@ -97,7 +100,7 @@ public record BrokerNote(String kind, String sentence, Map<String, String> facts
     }
 
     /** Returns a fact's number, or 0. */
-    long number(String key) {
+    public long number(String key) {
         return fact(key).matches("[0-9]{1,15}") ? Long.parseLong(fact(key)) : 0;
     }
 }

@@ -161,7 +161,7 @@ public record SkipHistory(List<Noted> notes, List<Reset> resets, Map<String, Lon
     private static String advice(Skip.State state) {
         return switch (state) {
             case OPEN -> "Plan their delivery:";
-            case DELIVERED -> "They were sent to the group's retry topic.";
+            case DELIVERED -> "Those that the group subscribed to were sent to its retry topic.";
             case REPLAYED ->
                 "The group has since been reset to receive them. Check that it did: an observing broker"
                         + " loses a reset if it fails before the consumers have read it.";

@@ -88,9 +88,11 @@ final class GroupsDescribeCommand implements Callable<Integer> {
             return ExitCode.DONE;
         }
 
-        try (PositionRows rows = new PositionRows(output, terminal, group.revision())) {
-            for (GroupPosition position : group.positions()) {
-                rows.found(position);
+        if (!group.positions().isEmpty() || !output.forPeople()) {
+            try (PositionRows rows = new PositionRows(output, terminal, group.revision())) {
+                for (GroupPosition position : group.positions()) {
+                    rows.found(position);
+                }
             }
         }
         if (group.positions().isEmpty()) {

@@ -19,8 +19,15 @@ import java.util.function.BooleanSupplier;
  *
  * @param logPositions by queue offset, the messages that the broker still has and that the group subscribes to
  * @param deleted how many of the range's messages the broker no longer has
+ * @param filtered how many of them the group does not subscribe to
  */
-record Delivery(Skip skip, Skip.Range range, BrokerQueues master, NavigableMap<Long, Long> logPositions, long deleted) {
+record Delivery(
+        Skip skip,
+        Skip.Range range,
+        BrokerQueues master,
+        NavigableMap<Long, Long> logPositions,
+        long deleted,
+        long filtered) {
 
     private static final int ENTRIES_MAX = 1_000;
 
@@ -42,7 +49,13 @@ record Delivery(Skip skip, Skip.Range range, BrokerQueues master, NavigableMap<L
                 offset++;
             }
         }
-        return new Delivery(skip, range, master, logPositions, first - range.from() + range.to() + 1 - offset);
+        return new Delivery(
+                skip,
+                range,
+                master,
+                logPositions,
+                first - range.from() + range.to() + 1 - offset,
+                offset - first - logPositions.size());
     }
 
     /**

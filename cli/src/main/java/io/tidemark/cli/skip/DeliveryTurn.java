@@ -25,15 +25,15 @@ record DeliveryTurn(TidemarkClient client, Operation operation, Instant planned)
     /** A run records its progress every second, so one that has been silent for this long has ended. */
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
-    private static final String BEGINS = "redelivery";
-    private static final Set<String> KINDS = Set.of(BEGINS, "delivered");
+    private static final Set<String> KINDS = Set.of(BrokerNote.REDELIVERY, "delivered");
 
     /** Announces the delivery of a skip, once for its broker, group and topic. This also ensures that nothing is sent unless the nodes accept this account's records. */
-    void take(Skip skip) throws TidemarkException, CommandFailedException {
+    void take(Skip skip, long messages) throws TidemarkException, CommandFailedException {
         // A run that gives way here leaves no announcement, which would hold up the next one.
         requireNoOtherRun(skip, Long.MAX_VALUE);
-        String text = "a delivery of skipped messages begins (topic=" + skip.topic() + " group=" + skip.group() + ")";
-        requireNoOtherRun(skip, operation.note(skip.broker(), BEGINS, text));
+        String text = "a delivery of skipped messages begins (topic=" + skip.topic() + " messages=" + messages
+                + " group=" + skip.group() + ")";
+        requireNoOtherRun(skip, operation.note(skip.broker(), BrokerNote.REDELIVERY, text));
     }
 
     private void requireNoOtherRun(Skip skip, long beforeRevision) throws TidemarkException, CommandFailedException {

@@ -1,5 +1,8 @@
 package io.tidemark.cli.skip;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import io.tidemark.advice.SiteReport;
 import io.tidemark.advice.Skip;
 import io.tidemark.advice.SkipNote;
@@ -25,7 +28,8 @@ import io.tidemark.core.text.Words;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +43,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "redeliver",
         description = {
-            "Delivers the messages that groups have skipped, and no others.",
+            "Delivers the messages that groups have skipped, without a reset.",
             "Sends the skipped messages in 'brokers report' to each group's retry topic, also during a pilot. The history records what was"
                     + " sent, so a second run sends nothing twice. For a group that cannot use its retry topic, it offers one reset"
                     + " instead, and --execute exits with 1."
@@ -256,8 +260,13 @@ public final class RedeliverCommand implements Callable<Integer> {
                         delivery.logPositions().size());
             }
         }
-        terminal.say("This sends " + Words.count(messages(deliveries), "message")
-                + " to the retry topics. Those outside a group's filter are left out.");
+        terminal.say("This sends " + Words.count(messages(deliveries), "message") + " to the retry topics.");
+        long filtered = deliveries.stream().mapToLong(Delivery::filtered).sum();
+        if (filtered > 0) {
+            terminal.say("Warning: this leaves out " + Words.count(filtered, "message")
+                    + " outside the groups' present filters, and no later"
+                    + " run sends those. If a group needs them, first correct its subscription.");
+        }
         long deleted = deliveries.stream().mapToLong(Delivery::deleted).sum();
         if (deleted > 0) {
             terminal.say("The brokers no longer have " + Words.count(deleted, "skipped message") + ".");
@@ -281,15 +290,25 @@ public final class RedeliverCommand implements Callable<Integer> {
     private void carryOut(List<Delivery> deliveries, DeliveryTurn turn)
             throws TidemarkException, CommandFailedException {
         long revision = 0;
-        Set<List<String>> begun = new HashSet<>();
+        Collection<List<Delivery>> byTopic = deliveries.stream()
+                .collect(groupingBy(
+                        each -> List.of(
+                                each.skip().broker(),
+                                each.skip().group(),
+                                each.skip().topic()),
+                        LinkedHashMap::new,
+                        toList()))
+                .values();
         try (Progress progress = new Progress(terminal, "sending", messages(deliveries));
                 Interruption interruption = new Interruption()) {
-            for (Delivery delivery : deliveries) {
-                Skip skip = delivery.skip();
-                if (!interruption.isRequested() && begun.add(List.of(skip.broker(), skip.group(), skip.topic()))) {
-                    turn.take(skip);
+            for (List<Delivery> ofTopic : byTopic) {
+                if (!interruption.isRequested()) {
+                    turn.take(ofTopic.get(0).skip(), messages(ofTopic));
                 }
-                revision = Math.max(revision, delivery.carryOut(turn.operation(), progress, interruption::isRequested));
+                for (Delivery delivery : ofTopic) {
+                    revision = Math.max(
+                            revision, delivery.carryOut(turn.operation(), progress, interruption::isRequested));
+                }
             }
             if (interruption.isRequested()) {
                 throw new CommandFailedException(

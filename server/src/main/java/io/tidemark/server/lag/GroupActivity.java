@@ -2,6 +2,7 @@ package io.tidemark.server.lag;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongUnaryOperator;
 
 /** What successive samples show about each group: its rates, and when it last ran. Thread-safe. */
 final class GroupActivity {
@@ -19,6 +20,12 @@ final class GroupActivity {
     private final Map<String, Seen> groups = new ConcurrentHashMap<>();
     private final Map<String, Failure> failing = new ConcurrentHashMap<>();
 
+    private final Redeliveries redeliveries;
+
+    GroupActivity(Redeliveries redeliveries) {
+        this.redeliveries = redeliveries;
+    }
+
     private record Failure(int percent, long millis) {}
 
     /**
@@ -30,6 +37,10 @@ final class GroupActivity {
     record Totals(long millis, long queues, long ends, long unread, long retried, long deadLetters) {
         private long read() {
             return ends - unread;
+        }
+
+        private Totals plusRetried(long messages) {
+            return new Totals(millis, queues, ends, unread, retried + messages, deadLetters);
         }
 
         /** Whether the difference counts messages: no queue has come or gone, and neither a queue nor the group moved back. */
@@ -44,24 +55,29 @@ final class GroupActivity {
     }
 
     private record Seen(Totals base, Totals noted, Totals last, long ranMillis) {
-        Seen next(Totals now, long ran) {
+        /** @param redelivered takes the new retries, and returns how many of them to leave out */
+        Seen next(Totals now, long ran, LongUnaryOperator redelivered) {
             if (!now.continues(last)) {
                 return new Seen(now, now, now, ran);
             }
+            long leftOut = redelivered.applyAsLong(now.retried() - last.retried());
             return now.millis() - noted.millis() >= NOTE_MILLIS
-                    ? new Seen(noted, now, now, ran)
-                    : new Seen(base, noted, now, ran);
+                    ? new Seen(noted.plusRetried(leftOut), now, now, ran)
+                    : new Seen(base.plusRetried(leftOut), noted.plusRetried(leftOut), now, ran);
         }
     }
 
     /** Adds a sample of all groups. Only one thread at a time may call this. */
     void add(long nowMillis, Map<String, GroupTally> tallies) {
         groups.keySet().retainAll(tallies.keySet());
+        redeliveries.retain(tallies.keySet());
         tallies.forEach((group, tally) -> {
             Totals now = tally.totals(nowMillis);
             long ran = tally.isRunning() ? nowMillis : ranMillis(group);
             Seen before = groups.get(group);
-            Seen seen = before == null ? new Seen(now, now, now, ran) : before.next(now, ran);
+            Seen seen = before == null
+                    ? new Seen(now, now, now, ran)
+                    : before.next(now, ran, retries -> redeliveries.take(group, retries));
             groups.put(group, seen);
             judge(group, seen);
         });

@@ -56,7 +56,8 @@ public final class NodeLag implements AutoCloseable {
     private final long startMillis;
     private final Reports reports = new Reports(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     private final RecentLag recent = new RecentLag(SERIES_MAX);
-    private final GroupActivity activity = new GroupActivity();
+    private final Redeliveries redeliveries = new Redeliveries();
+    private final GroupActivity activity = new GroupActivity(redeliveries);
     private final ScheduledExecutorService thread = Threads.scheduler("tidemark-lag");
     private final ReportInbox inbox;
     private volatile LagSample latest = LagSample.NONE;
@@ -88,6 +89,7 @@ public final class NodeLag implements AutoCloseable {
     /** Starts sampling, and exchanging reports with the other members. Call once, when the store is open. */
     public void start(PeerMessages peers) {
         inbox.start(peers);
+        redeliveries.start(peers);
         var unused = thread.scheduleAtFixedRate(
                 this::sample, RecentLag.STEP_MILLIS, RecentLag.STEP_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -101,6 +103,10 @@ public final class NodeLag implements AutoCloseable {
      */
     public CompletableFuture<Optional<StoreFailure>> report(String broker, long token, long sequence, byte[] body) {
         return inbox.fromBroker(broker, token, sequence, body);
+    }
+
+    public Redeliveries redeliveries() {
+        return redeliveries;
     }
 
     /** Returns what is known now. A report that has expired, or is a deposed master's, gives only last known statuses. */

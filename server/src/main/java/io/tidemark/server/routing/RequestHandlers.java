@@ -81,7 +81,7 @@ public final class RequestHandlers {
         handlers.putAll(changes(store, brokers, scans, guard));
         handlers.putAll(history(store, brokers, scans, access));
         handlers.putAll(guardedCommits(store, brokers, committers));
-        handlers.putAll(brokerPlugin(store, brokers, members, scans));
+        handlers.putAll(brokerPlugin(store, brokers, members, scans, lag));
         handlers.putAll(verdicts(new VerdictHandlers(store, brokers, members, scans, access)));
         handlers.putAll(lag(lag, brokers, scans));
         handlers.putAll(queriesOfTools(lag, brokers, clientAddress, scans));
@@ -154,8 +154,8 @@ public final class RequestHandlers {
     }
 
     private static Map<Integer, RequestHandler> brokerPlugin(
-            OffsetStore store, BrokerNames brokers, BrokerMembers members, TableScans scans) {
-        ClaimHandlers claims = new ClaimHandlers(store, brokers, members);
+            OffsetStore store, BrokerNames brokers, BrokerMembers members, TableScans scans, NodeLag lag) {
+        ClaimHandlers claims = new ClaimHandlers(store, brokers, members, lag.redeliveries());
         BrokerWriteHandlers writes = new BrokerWriteHandlers(store, brokers);
         return Map.ofEntries(
                 entry(RequestCode.DESCRIBE_CLAIM, claims::describe),

@@ -74,6 +74,18 @@ class FailingGroupTest {
     }
 
     @Test
+    void redeliveredMessagesAreNoFailuresUnlessTheyReturn() {
+        read("%RETRY%billing", 0, 0);
+        lag.redeliveries().announce("a delivery of skipped messages begins (topic=orders messages=500 group=billing)");
+        for (int i = 0; i < 10; i++) {
+            assertThat(read("%RETRY%billing", 0, 50).status()).isEqualTo(GroupStatus.IDLE);
+        }
+        read("%RETRY%billing", 0, 50);
+
+        assertThat(read("%RETRY%billing", 0, 0).status()).isEqualTo(GroupStatus.FAILING);
+    }
+
+    @Test
     void retriesAreNoProgress() {
         read("%RETRY%billing", 0, 0);
 

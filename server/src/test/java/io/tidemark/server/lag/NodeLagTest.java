@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -473,14 +474,14 @@ class NodeLagTest {
         assertThat(lag.movesKnownSinceMillis()).isEqualTo(started);
     }
 
-    /** Delivers each message to the handler that was registered last. */
+    /** Delivers each message to the handler that was registered last for its channel. */
     private static final class OneOtherMember implements PeerMessages {
         volatile CompletableFuture<byte[]> delivered = new CompletableFuture<>();
-        private volatile Function<byte[], CompletableFuture<byte[]>> handler = CompletableFuture::completedFuture;
+        private final Map<String, Function<byte[], CompletableFuture<byte[]>>> handlers = new ConcurrentHashMap<>();
 
         @Override
         public void serve(String channel, Function<byte[], CompletableFuture<byte[]>> served) {
-            handler = served;
+            handlers.put(channel, served);
         }
 
         @Override
@@ -490,7 +491,8 @@ class NodeLagTest {
 
         @Override
         public CompletableFuture<byte[]> ask(String member, String channel, byte[] request, Duration timeout) {
-            delivered = handler.apply(request);
+            delivered = handlers.getOrDefault(channel, CompletableFuture::completedFuture)
+                    .apply(request);
             return delivered;
         }
     }

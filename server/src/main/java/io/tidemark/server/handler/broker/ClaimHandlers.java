@@ -1,5 +1,6 @@
 package io.tidemark.server.handler.broker;
 
+import io.tidemark.advice.BrokerNote;
 import io.tidemark.core.protocol.ClaimBrokerRequestHeader;
 import io.tidemark.core.protocol.ClaimResponseHeader;
 import io.tidemark.core.protocol.ExtFields;
@@ -11,6 +12,7 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.access.Caller;
+import io.tidemark.server.lag.Redeliveries;
 import io.tidemark.server.request.Authors;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
@@ -34,11 +36,13 @@ public final class ClaimHandlers {
     private final OffsetStore store;
     private final BrokerNames brokers;
     private final BrokerMembers members;
+    private final Redeliveries redeliveries;
 
-    public ClaimHandlers(OffsetStore store, BrokerNames brokers, BrokerMembers members) {
+    public ClaimHandlers(OffsetStore store, BrokerNames brokers, BrokerMembers members, Redeliveries redeliveries) {
         this.store = store;
         this.brokers = brokers;
         this.members = members;
+        this.redeliveries = redeliveries;
     }
 
     /** Returns a broker's claim, or the token 0 if it has none. */
@@ -83,7 +87,9 @@ public final class ClaimHandlers {
         store.change(note.by(author), new ChangeListener() {
             @Override
             public void changed(long revision, int positions) {
-                if (header.informational()) {
+                if (header.kind().equals(BrokerNote.REDELIVERY)) {
+                    redeliveries.announce(header.text());
+                } else if (header.informational()) {
                     members.noted(broker, header.text());
                 }
                 responder.changed(revision, positions);

@@ -85,7 +85,9 @@ final class FailingScenario implements Scenario {
             requireEqual("some messages were dropped", received.size() < MESSAGES / 2, true);
             received.clear();
             groups.tools().shell("tidemark redeliver --group mxied --execute", 5);
-            stage.report().note(groups.tools().screen("redeliver", "--group", "mixed", "--execute"));
+            String plan = groups.tools().screen("redeliver", "--group", "mixed", "--execute");
+            stage.report().note(plan);
+            requireEqual("the warning", plan.contains("leaves out " + MESSAGES / 2 + " messages"), true);
             Awaitility.await("the redelivery")
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> received.size() >= MESSAGES / 2);
@@ -98,6 +100,10 @@ final class FailingScenario implements Scenario {
                             .count(),
                     MESSAGES / 2L);
             requireEqual("their number", received.size(), MESSAGES / 2);
+            // The consumer's commit, and two samples of each node.
+            Thread.sleep(25_000);
+            StatusWatch statuses = new StatusWatch(stage);
+            statuses.await("no failures", "mixed", group -> group.retriedPercent() == null);
         });
     }
 
