@@ -32,6 +32,8 @@ public record Voters(List<Voter> all) {
     }
 
     /**
+     * One voter, as a node or a command sees it.
+     *
      * @param role "" if the voter does not respond
      * @param behind the number of entries that it has yet to apply
      */

@@ -2,6 +2,7 @@ package io.tidemark.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.advice.BrokerNote;
 import io.tidemark.advice.BrokerState;
 import io.tidemark.advice.Skip;
 import io.tidemark.advice.SkipNote;
@@ -155,7 +156,7 @@ class CodeIndexTest {
         events.addAll(matches("String KIND = \"([a-z-]+)\"", plugin));
         events.addAll(codes(SkipNote.Kind.values(), SkipNote.Kind::token));
         events.add(SkipNote.FILTERS_KIND);
-        events.addAll(matches("\\.broker\\(\\), \"([a-z-]+)\",", source("cli", "skip/RedeliverCommand")));
+        events.add(BrokerNote.REDELIVERY);
         events.addAll(matches("kind\\.equals\\(\"([a-z-]+)\"\\)", source("advice", "BrokerEvent")));
         return events;
     }
