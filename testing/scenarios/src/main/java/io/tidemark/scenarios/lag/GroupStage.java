@@ -53,8 +53,8 @@ record GroupStage(Stage stage, Broker broker, OperatorTools tools, StatusWatch s
 
     /** Requires texts in a group's description, which must offer a skip only if one of them is part of that command. Returns it. */
     String requireDescription(String group, String... texts) throws IOException, InterruptedException {
-        String printed =
-                tools.shell("tidemark groups describe " + group + " 2>&1", 0).out();
+        String printed = tools.shell("tidemark groups describe --explain " + group + " 2>&1", 0)
+                .out();
         for (String text : texts) {
             requireEqual("'" + text + "' in " + printed, printed.contains(text), true);
         }
