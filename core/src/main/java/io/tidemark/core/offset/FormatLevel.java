@@ -16,7 +16,7 @@ public final class FormatLevel {
      */
     public static final int EXTENDED_NAMES = 2;
 
-    /** The level that allows {@linkplain Claim claims} and the writes of brokers. */
+    /** The level that allows claims and the writes of brokers. */
     public static final int CLAIMS = 3;
 
     /** The level that allows authors, undo, bookmarks, group claims and conditional commits, and stores moved times. */

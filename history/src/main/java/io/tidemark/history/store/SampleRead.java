@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** Reads a page of samples; see {@link History#samples}. */
+/** Reads a page of samples; see {@link io.tidemark.history.OffsetHistory#samples}. */
 final class SampleRead {
 
     private SampleRead() {}
