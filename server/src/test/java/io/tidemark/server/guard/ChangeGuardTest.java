@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * An operator's changes on a site where broker-b is attached. It has the topics {@code t} and {@code unread} with two queues each.
  * Positions are written as {@code broker/topic/group/queueId}.
  */
-@Execution(ExecutionMode.CONCURRENT)
 class ChangeGuardTest {
 
     @AutoClose
