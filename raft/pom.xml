@@ -103,6 +103,7 @@
                                     <!-- Created even with -Dmaven.test.skip, because Maven resolves it all the same. -->
                                     <skip>false</skip>
                                     <includes>
+                                        <include>**/Ports.class</include>
                                         <include>**/RecordingRead*.class</include>
                                         <include>**/TestSettings*.class</include>
                                         <include>**/ThreeStores*.class</include>

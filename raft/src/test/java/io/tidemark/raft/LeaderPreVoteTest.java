@@ -3,9 +3,9 @@ package io.tidemark.raft;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.option.RpcOptions;
-import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import java.time.Duration;
@@ -30,7 +30,9 @@ class LeaderPreVoteTest extends ThreeStores {
                 .setLastLogTerm(status.term())
                 .setLastLogIndex(Long.MAX_VALUE)
                 .build();
-        RpcClient client = RpcFactoryHelper.rpcFactory().createRpcClient();
+        // A node takes only frames with a checksum, which this version of the protocol has.
+        String target = address(leader) + "?_PROTOCOL=2&_VERSION=2";
+        BoltRpcClient client = (BoltRpcClient) RpcFactoryHelper.rpcFactory().createRpcClient();
         client.init(new RpcOptions());
         try {
             store(silent).close();
@@ -40,8 +42,8 @@ class LeaderPreVoteTest extends ThreeStores {
                     .pollInterval(Duration.ofMillis(10))
                     .during(Duration.ofSeconds(4))
                     .atMost(Duration.ofSeconds(30))
-                    .failFast(() ->
-                            ((RequestVoteResponse) client.invokeSync(address(leader), preVote, 10_000)).getGranted())
+                    .failFast(() -> ((RequestVoteResponse) client.getRpcClient().invokeSync(target, preVote, 10_000))
+                            .getGranted())
                     .until(() -> store(leader).status().term() == status.term());
         } finally {
             client.shutdown();
