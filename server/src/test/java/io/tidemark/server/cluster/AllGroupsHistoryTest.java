@@ -65,7 +65,7 @@ class AllGroupsHistoryTest {
                                 "from 127.0.0.1 (reason: retired). To undo: tidemark undo ",
                                 "also undo");
             }
-            assertThat(run("groups describe never", ExitCode.NOT_FOUND)).hasLineCount(2);
+            assertThat(run("groups describe never", ExitCode.NOT_FOUND)).hasLineCount(1);
             assertThat(client.history()
                             .allGroupsAsOfRevision(Optional.of("orders"), start)
                             .items())

@@ -14,14 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /** Checks the exceptions to the verdict of a stage's only broker. */
 record ExceptionWatch(Stage stage) {
-    /** The sentence about restarted consumers, if it ends with its figure. */
-    private static final Pattern UNQUALIFIED =
-            Pattern.compile("If all consumers restart[^.]* with it( \\(peak [\\d,]+\\))?\\.");
 
     /** Waits for PROTECTED with exactly these kinds and their groups. The command line must show them, and exit with 0. */
     void expect(String label, Map<String, List<String>> groupsByKind) throws InterruptedException {
@@ -42,7 +38,7 @@ record ExceptionWatch(Stage stage) {
             String said = command.said().replaceAll("\\s+", " ");
             Report.requireEqual("the exit code", command.code(), 0);
             Report.requireEqual(
-                    "the figure is unqualified", UNQUALIFIED.matcher(said).find(), groupsByKind.isEmpty());
+                    "an estimate, which only the report has", said.contains("If all consumers restart"), false);
             boolean lacksSpare = stage.tidemark().cluster().nodes().size() < 3;
             Report.requireEqual("a missing spare is named", said.contains("itself has no spare"), lacksSpare);
             Report.requireEqual(

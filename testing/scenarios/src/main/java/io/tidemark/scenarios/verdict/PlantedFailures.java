@@ -34,7 +34,7 @@ record PlantedFailures(boolean usesDledger) implements Scenario {
                         "TimerDeliveries.isStale", "due timers",
                         "Replicator.beforeSave", "saves of offsets",
                         "PullHook.pull", "code 11",
-                        "RequestHooks.commit", "code 15",
+                        "CommitHook.handle", "code 15",
                         "RuntimeInfo.escape", "code 28");
     }
 
