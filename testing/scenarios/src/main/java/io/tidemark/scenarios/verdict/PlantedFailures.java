@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /** Byteman makes the plug-in's hooks throw on RocketMQ's threads, in a master and its slave. */
 record PlantedFailures(boolean usesDledger) implements Scenario {
@@ -81,7 +82,13 @@ record PlantedFailures(boolean usesDledger) implements Scenario {
                         .pull(side.topic(), side.group(), 0, 0, 32, false)
                         .size(),
                 2);
-        master.admin().commit(side.topic(), side.group(), 0, 2);
+        RemotingCommand commit = master.admin().commitUnchecked(side.topic(), side.group(), 0, 2);
+        stage.report()
+                .require(
+                        "a synchronous commit fails only if its hook does, and says that the broker has the offset",
+                        usesDledger
+                                ? commit.getCode() == 0
+                                : String.valueOf(commit.getRemark()).contains("the broker has the offset"));
         master.admin().deleteTopic("deleted");
         master.awaitOffsetFlush();
         for (Broker member : members) {
