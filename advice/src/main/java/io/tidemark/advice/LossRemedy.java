@@ -19,7 +19,7 @@ record LossRemedy(String text, String cost) {
 
     static final LossRemedy DLEDGER_REPAIR = new LossRemedy(
             "No setting prevents it. After each crash, rebuild the replica's queues before it leads; see"
-                    + " docs/operating/dledger.md.",
+                    + " docs/reference/rocketmq-bugs.md.",
             "The repair is manual, and reads the replica's whole log.");
 
     /**

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A cluster is backed up while it serves and while it loses its leader; then it loses its majority, and then
- * everything. All by the commands that docs/operating/backup-and-restore.md and replace-a-node.md name.
+ * everything. All by the commands that docs/operating/backup-and-restore.md names.
  */
 @Tag("slow")
 class BackupAndRecoveryTest {

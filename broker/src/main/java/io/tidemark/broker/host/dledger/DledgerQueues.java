@@ -144,7 +144,7 @@ public final class DledgerQueues {
                         : "The queues lack messages of the log, which the replica skips as leader. Topics: "
                                 + String.join(", ", check.damagedTopics()) + ".",
                 "Before it leads: stop it, delete consumequeue and abort from its store, and start it once with"
-                        + " recheckReputOffsetFromCq=true. Read docs/operating/dledger.md first.");
+                        + " recheckReputOffsetFromCq=true. Read docs/reference/rocketmq-bugs.md first.");
     }
 
     public void addGaps(List<UncoveredKind> found) {

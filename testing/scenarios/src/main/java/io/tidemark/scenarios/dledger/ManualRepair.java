@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 
 /** A DLedger member has damage that the plug-in does not repair, and an operator repairs it with the commands of the manual. */
 public record ManualRepair(Distribution release, boolean usesRocksDb) implements Scenario {
-    private static final String PAGE = "docs/operating/dledger.md";
+    private static final String PAGE = "docs/reference/rocketmq-bugs.md";
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
     @Override
@@ -102,10 +102,11 @@ public record ManualRepair(Distribution release, boolean usesRocksDb) implements
     }
 
     static void repair(Broker member) throws IOException, InterruptedException {
-        List<String> blocks = BLOCK.matcher(Files.readString(Machine.tree().resolve(PAGE)))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+        String page = Files.readString(Machine.tree().resolve(PAGE));
+        int start = page.indexOf("### Repair a replica");
+        String section = page.substring(start, page.indexOf("\n## ", start));
+        List<String> blocks =
+                BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
         Report.requireEqual("the number of code blocks in " + PAGE, blocks.size(), 2);
         Properties settings = DLedgerGroup.settings(member);
         member.stop();

@@ -191,8 +191,8 @@ public final class SiteUnderSystemd implements Scenario {
         hosts.node(1).receive(hosts.desk().home().resolve("offsets.json"));
         Recipe page = new Recipe("operating/backup-and-restore.md");
         hosts.node(1)
-                .run(hosts.localize(
-                        page.find("```\n(systemctl stop.*?)```") + page.find("```\n(tidemark member join.*?)```")));
+                .run(hosts.localize(page.find("## Restore a lost cluster.*?```\n(systemctl stop.*?)```")
+                        + page.find("```\n(tidemark member join.*?)```")));
         hosts.node(3).run(READ);
     }
 }
