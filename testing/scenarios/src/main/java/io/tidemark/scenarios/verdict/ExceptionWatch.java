@@ -2,6 +2,7 @@ package io.tidemark.scenarios.verdict;
 
 import static java.util.stream.Collectors.toMap;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tidemark.core.protocol.verdict.BrokerCheck;
 import io.tidemark.core.protocol.verdict.Uncovered;
 import io.tidemark.core.protocol.verdict.Verdict;
@@ -10,6 +11,7 @@ import io.tidemark.scenarios.run.Stage;
 import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.EndedProgram;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,17 +30,17 @@ record ExceptionWatch(Stage stage) {
                             && each.uncovered().stream()
                                     .collect(toMap(Uncovered::kind, Uncovered::groups))
                                     .equals(groupsByKind));
-            EndedProgram command = EndedProgram.of(List.of(
-                    Machine.tree().resolve("scripts/tidemark").toString(),
-                    "brokers",
-                    "check",
-                    "--wait=1m",
-                    "--server=" + stage.tidemark().servers()));
+            EndedProgram command = brokers("check", "--wait=1m");
             stage.report().note(command.said());
             String said = command.said().replaceAll("\\s+", " ");
             Report.requireEqual("the exit code", command.code(), 0);
             Report.requireEqual(
-                    "an estimate, which only the report has", said.contains("If all consumers restart"), false);
+                    "the exceptions that the report's figures leave out",
+                    kindsWithoutGain(),
+                    check.uncovered().stream()
+                            .filter(each -> !each.concernsSettings())
+                            .map(Uncovered::kind)
+                            .toList());
             boolean lacksSpare = stage.tidemark().cluster().nodes().size() < 3;
             Report.requireEqual("a missing spare is named", said.contains("itself has no spare"), lacksSpare);
             Report.requireEqual(
@@ -51,6 +53,23 @@ record ExceptionWatch(Stage stage) {
                 }
             }
         });
+    }
+
+    private List<String> kindsWithoutGain() throws IOException {
+        String json = brokers("report", "--output=json").requireSuccess();
+        return new ObjectMapper()
+                .readTree(json.substring(json.indexOf('[')))
+                .findPath("noGain")
+                .findValuesAsText("kind");
+    }
+
+    private EndedProgram brokers(String command, String option) {
+        return EndedProgram.of(List.of(
+                Machine.tree().resolve("scripts/tidemark").toString(),
+                "brokers",
+                command,
+                option,
+                "--server=" + stage.tidemark().servers()));
     }
 
     BrokerCheck await(String what, Predicate<BrokerCheck> condition) {
