@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * <p>The argument is the package of the release's command line. Each input line has a command's arguments, separated by tabs. The
  * command writes to the files {@code command.out} and {@code command.err}, and its exit code goes to the pipe {@code exit-codes}.
- * The command {@code applications} runs {@code Applications}.
+ * A command that begins with a capital letter names a class beside this one, and runs that.
  */
 final class CommandRunner {
     public static void main(String[] arguments) throws Exception {
@@ -24,9 +24,9 @@ final class CommandRunner {
                 Object exitCode = 0;
                 try (PrintWriter out = new PrintWriter("command.out", UTF_8);
                         PrintWriter err = new PrintWriter("command.err", UTF_8)) {
-                    if (words[0].equals("applications")) {
-                        // By name, because that class does not compile with the client of 0.1.0.
-                        Class.forName("Applications").getMethod("run", String[].class).invoke(null, (Object) words);
+                    if (Character.isUpperCase(words[0].charAt(0))) {
+                        // By name, because those classes do not compile with the clients of older releases.
+                        Class.forName(words[0]).getMethod("run", String[].class).invoke(null, (Object) words);
                     } else {
                         exitCode = run.invoke(null, newTerminal.newInstance(out, err, false, Map.of()), words);
                     }
