@@ -42,7 +42,8 @@ import picocli.CommandLine.Spec;
         name = "undo",
         description = {
             "Restores the offsets from before a set, reset, import, delete, clone or undo.",
-            "Covers all batches of the command that made the revision. The plan shows which positions have moved since."
+            "A large change has several revisions, and any of them undoes all of it."
+                    + " The plan shows which positions have moved since."
                     + " Restored positions are held, as after a reset, and positions that the change created are"
                     + " deleted. An undo can be undone too. 'tidemark offsets history' lists a group's revisions."
         },
