@@ -84,8 +84,10 @@ public final class BrokerVariants {
                 "messages popped",
                 broker.admin().pop(side.topic(), side.group(), INVISIBLE).size(),
                 stored.size());
-        trial.withPlugin(
-                () -> Trial.holdsWithin(Duration.ofSeconds(1), () -> trial.isInTidemark(broker, FEW_MESSAGES)));
+        trial.withPlugin(() -> Report.requireEqual(
+                "Tidemark has the POP's offsets",
+                Trial.holdsWithin(Duration.ofSeconds(30), () -> trial.isInTidemark(broker, FEW_MESSAGES)),
+                true));
         broker.kill();
 
         broker.start();
