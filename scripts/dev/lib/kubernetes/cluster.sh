@@ -145,7 +145,7 @@ provisioner: kubernetes.io/no-provisioner
 volumeBindingMode: WaitForFirstConsumer
 allowVolumeExpansion: true
 EOF
-        for volume in "$1"-{1..20}; do
+        for volume in "$1"-{1..40}; do
             mkdir -p "/volumes/$volume"
             mkdir -m 700 "/volumes/$volume/lost+found" # as on a new file system
             cat <<EOF
