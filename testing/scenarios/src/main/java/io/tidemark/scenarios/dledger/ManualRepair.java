@@ -5,24 +5,21 @@ import io.tidemark.scenarios.replicated.DLedgerGroup;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.Recipe;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
-import io.tidemark.testkit.Machine;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.EndedProgram;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Properties;
-import java.util.regex.Pattern;
 
 /** A DLedger member has damage that the plug-in does not repair, and an operator repairs it with the commands of the manual. */
 public record ManualRepair(Distribution release, boolean usesRocksDb) implements Scenario {
-    private static final String PAGE = "docs/reference/rocketmq-bugs.md";
-    private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
+    private static final String PAGE = "reference/rocketmq-bugs.md";
 
     @Override
     public String name() {
@@ -102,20 +99,16 @@ public record ManualRepair(Distribution release, boolean usesRocksDb) implements
     }
 
     static void repair(Broker member) throws IOException, InterruptedException {
-        String page = Files.readString(Machine.tree().resolve(PAGE));
-        int start = page.indexOf("### Repair a replica");
-        String section = page.substring(start, page.indexOf("\n## ", start));
-        List<String> blocks =
-                BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
-        Report.requireEqual("the number of code blocks in " + PAGE, blocks.size(), 2);
+        Recipe steps = new Recipe(PAGE, new Recipe(PAGE).find("### Repair a replica(.*?)\n## "));
         Properties settings = DLedgerGroup.settings(member);
         member.stop();
-        execute(blocks.get(0), member);
+        execute(steps.next("rm -rf"), member);
         // The stock side tests RocketMQ's own rebuild, which is also an observer's.
         member.unset("tidemarkMode");
         settings.remove("tidemarkMode");
         DLedgerGroup.start(member);
-        execute(blocks.get(1), member);
+        execute(steps.next("sed "), member);
+        Report.requireEqual("the steps that did not run", steps.remaining(), List.of());
         Report.requireEqual("the settings after the repair", DLedgerGroup.settings(member), settings);
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.site;
 
 import io.tidemark.scenarios.rocketmq.MissingToolException;
+import io.tidemark.scenarios.run.Recipe;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.testkit.Machine;

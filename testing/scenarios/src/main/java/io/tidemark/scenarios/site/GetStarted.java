@@ -8,6 +8,7 @@ import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.Recipe;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.ShownOutput;

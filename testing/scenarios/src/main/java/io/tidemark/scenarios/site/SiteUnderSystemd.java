@@ -3,6 +3,7 @@ package io.tidemark.scenarios.site;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 import static io.tidemark.scenarios.site.Hosts.requireText;
 
+import io.tidemark.scenarios.run.Recipe;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;

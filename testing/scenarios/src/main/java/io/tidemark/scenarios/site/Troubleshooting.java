@@ -9,6 +9,7 @@ import io.tidemark.scenarios.playground.ShellSetup;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.PluginWarning;
+import io.tidemark.scenarios.run.Recipe;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.StuckConsumer;

@@ -1,6 +1,5 @@
-package io.tidemark.scenarios.site;
+package io.tidemark.scenarios.run;
 
-import io.tidemark.scenarios.run.ShownOutput;
 import io.tidemark.testkit.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A page under {@code docs}, whose code blocks are taken in order. A {@code text} block shows output. Owned by one thread. */
-final class Recipe {
+public final class Recipe {
 
     private static final Pattern BLOCK = Pattern.compile("```\\w*\n(.*?)```", Pattern.DOTALL);
 
@@ -20,11 +19,11 @@ final class Recipe {
     private final String text;
     private final Queue<MatchResult> blocks = new ArrayDeque<>();
 
-    Recipe(String name) throws IOException {
+    public Recipe(String name) throws IOException {
         this(name, Files.readString(Machine.tree().resolve("docs").resolve(name)));
     }
 
-    Recipe(String name, String text) {
+    public Recipe(String name, String text) {
         this.name = name;
         this.text = text;
         BLOCK.matcher(text)
@@ -34,7 +33,7 @@ final class Recipe {
     }
 
     /** Takes the next block, which must contain {@code expected}, so that no block runs on the wrong host. */
-    String next(String expected) {
+    public String next(String expected) {
         String block = blocks.isEmpty() ? null : blocks.remove().group(1);
         if (block == null || !block.contains(expected)) {
             throw new IllegalStateException(name + ": expected a block with '" + expected + "', found " + block);
@@ -43,18 +42,18 @@ final class Recipe {
     }
 
     /** Takes the next block if it shows output. Otherwise returns an empty output, which matches any. */
-    ShownOutput nextOutput() {
+    public ShownOutput nextOutput() {
         boolean shown = !blocks.isEmpty() && blocks.element().group().startsWith("```text");
         return new ShownOutput(shown ? blocks.remove().group(1) : "");
     }
 
     /** Returns the blocks that have not been taken. */
-    List<String> remaining() {
+    public List<String> remaining() {
         return blocks.stream().map(block -> block.group(1)).toList();
     }
 
     /** Returns the first group of an expression's first match. A dot also matches a line break. */
-    String find(String expression) {
+    public String find(String expression) {
         Matcher match = Pattern.compile(expression, Pattern.DOTALL).matcher(text);
         if (!match.find()) {
             throw new IllegalStateException(name + " has no match for " + expression);
