@@ -26,12 +26,16 @@ final class Applications {
         useBroker(round, words[4]);
     }
 
-    private static void useTidemark(int round, String node) throws Exception {
-        try (TidemarkClient client = TidemarkClient.builder()
+    static TidemarkClient connect(String node) {
+        return TidemarkClient.builder()
                 .servers(node)
                 .deadline(Duration.ofMinutes(1))
                 .credentials(new Credentials("ops", System.getenv("SECRET")))
-                .build()) {
+                .build();
+    }
+
+    private static void useTidemark(int round, String node) throws Exception {
+        try (TidemarkClient client = connect(node)) {
             PositionKey key = PositionKey.of("", "jobs", "workers", round);
             client.commitIf(List.of(ConditionalOffset.ifAbsent(new Position(key, 10))));
             client.commitIf(List.of(ConditionalOffset.ifOffsetIs(new Position(key, 20), 10)));

@@ -1,7 +1,5 @@
-import io.tidemark.client.Credentials;
 import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkClient;
-import java.time.Duration;
 
 /**
  * Records for {@code scripts/dev/freeze-data} that a group has dropped four messages, and was sent two of them. The texts are those of the
@@ -17,11 +15,7 @@ final class SkipNotes {
 
     /** After the class's name, the only word is the node's address. */
     public static void run(String[] words) throws Exception {
-        try (TidemarkClient client = TidemarkClient.builder()
-                .servers(words[1])
-                .deadline(Duration.ofMinutes(1))
-                .credentials(new Credentials("ops", System.getenv("SECRET")))
-                .build()) {
+        try (TidemarkClient client = Applications.connect(words[1])) {
             Operation operation = client.operation("");
             for (String note : NOTES) {
                 String[] kindAndText = note.split(": ", 2);
