@@ -117,6 +117,9 @@ public interface OffsetStore {
     /** Returns one of the {@link #claims}. Never blocks. */
     Optional<Claim> claim(String broker);
 
+    /** Returns whether this node's table has the remainder of a broker's {@linkplain Claim#isForgotten forgotten} claim. Never blocks. */
+    boolean isForgotten(String broker);
+
     /** Returns the time on which most nodes agree, in milliseconds since the epoch. Compare the times of entries with this. */
     default long nowMillis() {
         return System.currentTimeMillis();

@@ -304,6 +304,11 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         return Optional.ofNullable(table.claim(broker));
     }
 
+    @Override
+    public boolean isForgotten(String broker) {
+        return table.isForgotten(broker);
+    }
+
     private void read(PendingRead read, ReadConsistency consistency) {
         switch (consistency) {
             case LINEARIZABLE -> reads.submit(read);

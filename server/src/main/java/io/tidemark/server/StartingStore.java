@@ -223,6 +223,11 @@ final class StartingStore implements NodeStore {
     }
 
     @Override
+    public boolean isForgotten(String broker) {
+        return current.isForgotten(broker);
+    }
+
+    @Override
     public void saveSnapshot(SnapshotListener listener) {
         current.saveSnapshot(listener);
     }
@@ -345,6 +350,11 @@ final class StartingStore implements NodeStore {
         @Override
         public Optional<Claim> claim(String broker) {
             return Optional.empty();
+        }
+
+        @Override
+        public boolean isForgotten(String broker) {
+            return false;
         }
 
         @Override

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All claims of a table, with their unseen changes. {@link OffsetTable} does the locking; only {@link #list} and
- * {@link #claim} may be called without its lock.
+ * All claims of a table, with their unseen changes. {@link OffsetTable} does the locking; only {@link #list},
+ * {@link #claim} and {@link #claimOrRemainder} may be called without its lock.
  */
 final class ClaimDirectory implements ClaimView {
 

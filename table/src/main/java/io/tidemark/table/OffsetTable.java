@@ -150,6 +150,12 @@ public final class OffsetTable {
         return content.claims().claim(broker);
     }
 
+    /** Returns whether the table has the remainder of a broker's {@linkplain Claim#isForgotten forgotten} claim. Does not block. */
+    public boolean isForgotten(String broker) {
+        Claim kept = content.claims().claimOrRemainder(broker);
+        return kept != null && kept.isForgotten();
+    }
+
     /** Counts the claims that were created or written under at this time or later. Never blocks. */
     public int claimsActiveSince(long timeMillis) {
         return content.claims().activeSince(timeMillis);

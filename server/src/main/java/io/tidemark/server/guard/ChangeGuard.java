@@ -42,13 +42,21 @@ public final class ChangeGuard {
 
     private final BrokerNames names;
     private final BrokerMembers members;
+    private final Predicate<String> isForgotten;
     private final NodeLag lag;
     private final TableScans scans;
     private final Committers committers;
 
-    public ChangeGuard(BrokerNames names, BrokerMembers members, NodeLag lag, TableScans scans, Committers committers) {
+    public ChangeGuard(
+            BrokerNames names,
+            BrokerMembers members,
+            Predicate<String> isForgotten,
+            NodeLag lag,
+            TableScans scans,
+            Committers committers) {
         this.names = names;
         this.members = members;
+        this.isForgotten = isForgotten;
         this.lag = lag;
         this.scans = scans;
         this.committers = committers;
@@ -174,6 +182,7 @@ public final class ChangeGuard {
     }
 
     private ChangeRules rules() {
-        return new ChangeRules(members.states(), members::isForcedToObserve, members.neighbours(), lag.view(), names);
+        return new ChangeRules(
+                members.states(), members::isForcedToObserve, isForgotten, members.neighbours(), lag.view(), names);
     }
 }

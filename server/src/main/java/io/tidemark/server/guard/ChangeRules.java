@@ -36,6 +36,7 @@ final class ChangeRules {
     private final Map<String, Broker> claimed;
 
     private final Predicate<Broker> isForcedToObserve;
+    private final Predicate<String> isForgotten;
     private final Set<String> neighbours;
     private final LagView reports;
     private final BrokerNames names;
@@ -44,12 +45,14 @@ final class ChangeRules {
     ChangeRules(
             List<Broker> claimed,
             Predicate<Broker> isForcedToObserve,
+            Predicate<String> isForgotten,
             Set<String> neighbours,
             LagView reports,
             BrokerNames names) {
         this.claimed = claimed.stream()
                 .collect(toMap(broker -> broker.defaultBroker() ? "" : broker.broker(), Function.identity()));
         this.isForcedToObserve = isForcedToObserve;
+        this.isForgotten = isForgotten;
         this.neighbours = neighbours;
         this.reports = reports;
         this.names = names;
@@ -169,6 +172,11 @@ final class ChangeRules {
             return reports.catalog(target.broker(), isSilent(broker))
                     .flatMap(catalog -> lackAtBroker(change, target, catalog));
         }
+        // An import may precede the plug-in's return. A clone lists no positions, so one forgotten broker would block it on all.
+        boolean isExempt = change.kind() == ChangeKind.IMPORT || change.kind() == ChangeKind.CLONE;
+        if (isForgotten.test(target.broker()) && !isExempt && !change.queueIfAbsent()) {
+            return Optional.of(() -> withoutPlugin(target, " no longer has the plug-in"));
+        }
         boolean mayBeAny = claimed.isEmpty() || change.queueIfAbsent() || !change.namesPositions();
         return mayBeAny || isKnown(change, target, table)
                 ? Optional.empty()
@@ -189,13 +197,17 @@ final class ChangeRules {
                 || (table.hasGroupOnBrokerOf(row) && brokers.stream().noneMatch(claimed::containsKey));
     }
 
+    private String withoutPlugin(Target target, String state) {
+        return names.told(target.broker()) + state
+                + ", so its consumers would not get the change. Use mqadmin on that broker. If group "
+                + RowKey.group(target.key().row()) + " is going to commit directly to Tidemark, " + QUEUE_IT;
+    }
+
     private String unknownBroker(Target target, TableFacts table) {
         String row = target.key().row();
         String name = names.told(target.broker());
         if (neighbours.contains(name)) {
-            return name
-                    + " has no plug-in, so its consumers would not get the change. Use mqadmin on that broker. If group "
-                    + RowKey.group(row) + " is going to commit directly to Tidemark, " + QUEUE_IT;
+            return withoutPlugin(target, " has no plug-in");
         }
         List<String> actual = table.brokersLike(row).stream().map(names::told).toList();
         List<String> known =

@@ -75,7 +75,7 @@ public final class RequestHandlers {
             Runnable backedUp) {
         Map<Integer, RequestHandler> handlers = new HashMap<>();
         Committers committers = new Committers();
-        ChangeGuard guard = new ChangeGuard(brokers, members, lag, scans, committers);
+        ChangeGuard guard = new ChangeGuard(brokers, members, store::isForgotten, lag, scans, committers);
         handlers.putAll(commitsAndReads(store, brokers, scans, guard, committers));
         handlers.put(RequestCode.READ_SNAPSHOT, new ReadSnapshotHandler(store, backedUp));
         handlers.putAll(changes(store, brokers, scans, guard));

@@ -128,6 +128,39 @@ class ChangeGuardTest {
         assertApplied("COMMIT_OFFSETS", "byOperator=true kind=import", "broker-x/t/g/0 /t/g/0");
     }
 
+    @ParameterizedTest
+    @CsvSource({"RESET_OFFSETS, reason=r", "COMMIT_OFFSETS, byOperator=true", "RESTORE_OFFSETS, undoes=3"})
+    void theOffsetsThatAForgottenBrokerLeftAreChangedOnlyOnRequest(String request, String fields) throws Exception {
+        forgetMaster();
+
+        assertThat(rejection(request, fields, "broker-b/t/g/0"))
+                .contains("broker-b no longer has the plug-in", "mqadmin", "--queue-if-absent");
+        assertApplied(request, fields + " queueIfAbsent=true", "broker-b/t/g/0");
+    }
+
+    @Test
+    void aForgottenBrokerBlocksNoImportAndNoResetOfAGroupThatIsOnOtherBrokersToo() throws Exception {
+        forgetMaster();
+        succeeded(new BrokerSession(served, "broker-c").claimed().write("t@g 0=5"));
+
+        assertApplied("RESET_OFFSETS", "", "broker-b/t/g/0 broker-c/t/g/0");
+        assertApplied("COMMIT_OFFSETS", "byOperator=true kind=import", "broker-b/t/g/5");
+    }
+
+    @Test
+    void forgettingABrokerWithItsPositionsCanBeUndone() throws Exception {
+        forgetMaster();
+        assertApplied("DELETE_OFFSETS", "consumerGroup=g bname=broker-b", "");
+        succeeded(send(operator, "FORGET_BROKER", "bname=broker-b", ""));
+
+        assertApplied("RESTORE_OFFSETS", "undoes=3", "broker-b/t/g/0");
+    }
+
+    private void forgetMaster() throws Exception {
+        succeeded(master.writeLineage("lineage"));
+        succeeded(send(operator, "FORGET_BROKER", "bname=broker-b", ""));
+    }
+
     @Test
     void aQueuedChangeIsCheckedAgainstTheLastReportOfItsBroker() throws Exception {
         // A successor has claimed the broker, and was cut off before its first report.

@@ -353,6 +353,11 @@ public final class FakeOffsetStore implements NodeStore, AutoCloseable {
         return Optional.ofNullable(table.claim(broker));
     }
 
+    @Override
+    public boolean isForgotten(String broker) {
+        return table.isForgotten(broker);
+    }
+
     /** Reports this capacity from now on. */
     public void freeCapacityIs(FreeCapacity now) {
         capacity = now;
