@@ -58,7 +58,7 @@ class ClusterCommandTest {
         assertThat(result.exitCode()).isEqualTo(3);
         assertThat(result.err())
                 .containsIgnoringCase("nothing can be committed")
-                .contains(why, "Brokers that observe, and their consumers, are not affected");
+                .contains(why, "Brokers keep serving their consumers, but no failover is protected");
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The nodes' reports on themselves, and what follows for the cluster. */
 public final class ClusterView {
 
-    private static final String EFFECT = "Brokers that observe, and their consumers, are not affected.";
+    private static final String EFFECT = "Brokers keep serving their consumers, but no failover is protected.";
 
     private final ClusterSurvey survey;
     private final ClusterStatus cluster;
