@@ -33,9 +33,4 @@ final class BrokerConf {
         String value = ofRocketMq(key);
         return value == null ? absent : value;
     }
-
-    /** Whether a key is written, but RocketMQ misses it because of a byte order mark. */
-    boolean hidesBehindMark(String key) {
-        return !settings.containsKey(key) && settings.containsKey("\357\273\277" + key);
-    }
 }

@@ -2,6 +2,7 @@ package io.tidemark.broker.installer;
 
 import io.tidemark.broker.host.BrokerName;
 import io.tidemark.broker.settings.OwnFile;
+import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.settings.WrittenSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ final class Plan {
         boolean isInSite = Arrays.stream(brokers.split(",", -1))
                 .anyMatch(each ->
                         each.endsWith("*") ? name.startsWith(each.substring(0, each.length() - 1)) : name.equals(each));
-        if (conf.hidesBehindMark("brokerName")) {
+        if (PluginSettings.hidesBehindMark(conf.settings, "brokerName")) {
             String hidden = request.conf() + " has a byte order mark before brokerName, so RocketMQ ignores that line,"
                     + " and names the broker " + name + ". Remove the mark, or write the name that the broker has now.";
             if (!isInSite) {

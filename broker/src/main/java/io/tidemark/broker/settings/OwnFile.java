@@ -13,6 +13,9 @@ import java.util.Properties;
  */
 public final class OwnFile {
 
+    /** Marks a key of this file that is a setting's name without its prefix. In broker.conf, such a key is not meant for the plug-in. */
+    static final String LACKS_PREFIX = "lacks prefix: ";
+
     private OwnFile() {}
 
     /** Returns the file of a broker, whether or not it exists. */
@@ -44,7 +47,10 @@ public final class OwnFile {
         Properties own = PluginSettings.read(file);
         // The plug-in ignores blanks around a key, so a line of broker.conf with such a key is overridden too.
         all.keySet().removeIf(key -> own.containsKey(SettingValues.trim(key.toString())));
-        all.putAll(own);
+        for (String key : own.stringPropertyNames()) {
+            boolean lacksPrefix = PluginSetting.resemblesAny(PluginSetting.PREFIX + key) || key.matches("(?i)observ.*");
+            all.setProperty(lacksPrefix ? LACKS_PREFIX + key : key, own.getProperty(key));
+        }
         for (PluginSetting setting : PluginSetting.PATHS) {
             String path = SettingValues.unwrap(own.getProperty(setting.key, ""));
             if (!path.isEmpty() && !path.startsWith("/") && !Paths.get(path).isAbsolute()) {

@@ -223,6 +223,11 @@ public final class PluginSettings {
         return read(brokerConf, bytes -> new String(bytes, StandardCharsets.ISO_8859_1));
     }
 
+    /** Returns whether a key is written in the result of {@link #readAsRocketMq}, but RocketMQ misses it because of a byte order mark. */
+    public static boolean hidesBehindMark(Properties brokerConf, String key) {
+        return !brokerConf.containsKey(key) && brokerConf.containsKey("\357\273\277" + key);
+    }
+
     private static Properties read(Path brokerConf, Function<byte[], String> decoder) throws IOException {
         byte[] bytes = Files.readAllBytes(brokerConf);
         if (bytes.length > 3 && (bytes[0] == 0 || bytes[1] == 0 || bytes[2] == 0 || bytes[3] == 0)) {

@@ -105,6 +105,12 @@ class SelfTestTest {
     }
 
     @Test
+    void aByteOrderMarkThatHidesTheBrokersNameIsNamed() throws IOException {
+        assertThat(testFile(List.of("\uFEFFbrokerName=broker-a")).said())
+                .containsSubsequence("WARNING", "byte order mark before brokerName", "Remove the mark", "FAILED");
+    }
+
+    @Test
     void aSilentPortIsToldFromOneThatOnlyAcceptsAndTheOtherNodesAreStillTested() throws IOException {
         List<Socket> backlog = new ArrayList<>();
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -151,6 +157,10 @@ class SelfTestTest {
                 "tidemarkAccount=brokers",
                 "tidemarkSecretKey=" + SECRET));
         settings.addAll(List.of(lines));
+        return testFile(settings);
+    }
+
+    private static EndedProgram testFile(List<String> settings) throws IOException {
         Files.write(directory.resolve("broker.conf"), settings);
         String javaHome = System.getenv().getOrDefault("JAVA8_HOME", System.getProperty("java.home"));
         return EndedProgram.in(

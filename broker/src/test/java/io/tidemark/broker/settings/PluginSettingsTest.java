@@ -203,6 +203,27 @@ class PluginSettingsTest {
         assertThat(load(SERVERS, line, "tidemarkMode=full").observes).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "mode=observe, mode, tidemarkMode, true",
+        "Mod=full, Mod, tidemarkMode, true",
+        "observe=true, observe, tidemarkMode, true",
+        "strict=true, strict, tidemarkStrict, false"
+    })
+    void aKeyWithoutThePrefixIsMisspeltOnlyInThePluginsOwnFile(
+            String line, String name, String meant, boolean observes, @TempDir Path home) throws IOException {
+        Path own = Files.write(home.resolve("own.conf"), List.of(SERVERS, line, "hunter2=="));
+        PluginSettings settings =
+                requireNonNull(PluginSettings.load(OwnFile.addTo(new Properties(), own), new Properties(), ""));
+
+        assertThat(settings.warnings())
+                .singleElement()
+                .asString()
+                .startsWith(name + " is not a setting; did you mean " + meant + "?");
+        assertThat(settings.observes).isEqualTo(observes);
+        assertThat(load(SERVERS, line).warnings()).isEmpty();
+    }
+
     @Test
     void aWarningOmitsASecretThatLacksItsEqualsSign() throws IOException {
         assertThat(load(SERVERS, "tidemarkSecretKeyhunter2").warnings())
