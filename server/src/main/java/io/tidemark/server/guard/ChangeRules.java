@@ -172,7 +172,8 @@ final class ChangeRules {
             return reports.catalog(target.broker(), isSilent(broker))
                     .flatMap(catalog -> lackAtBroker(change, target, catalog));
         }
-        // An import may precede the plug-in's return. A clone lists no positions, so one forgotten broker would block it on all.
+        // An import may precede the plug-in's return. A clone lists no positions, so one forgotten broker would block
+        // it on all.
         boolean isExempt = change.kind() == ChangeKind.IMPORT || change.kind() == ChangeKind.CLONE;
         if (isForgotten.test(target.broker()) && !isExempt && !change.queueIfAbsent()) {
             return Optional.of(() -> withoutPlugin(target, " no longer has the plug-in"));
