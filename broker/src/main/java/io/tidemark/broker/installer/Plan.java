@@ -75,9 +75,9 @@ final class Plan {
         boolean isInSite = Arrays.stream(brokers.split(",", -1))
                 .anyMatch(each ->
                         each.endsWith("*") ? name.startsWith(each.substring(0, each.length() - 1)) : name.equals(each));
-        if (PluginSettings.hidesBehindMark(conf.settings, "brokerName")) {
-            String hidden = request.conf() + " has a byte order mark before brokerName, so RocketMQ ignores that line,"
-                    + " and names the broker " + name + ". Remove the mark, or write the name that the broker has now.";
+        String cause = PluginSettings.explainHiddenName(conf.settings, name);
+        if (cause != null) {
+            String hidden = request.conf() + " " + cause;
             if (!isInSite) {
                 throw Refusal.ofFile(hidden);
             }

@@ -67,12 +67,9 @@ public final class SelfTest {
     }
 
     private void test(Properties brokerConf, Path ownFile, Properties system) throws InterruptedException {
-        if (PluginSettings.hidesBehindMark(brokerConf, "brokerName")) {
-            print(
-                    "WARNING",
-                    "settings",
-                    "the file has a byte order mark before brokerName, so RocketMQ ignores that line, and names the broker "
-                            + brokerName(brokerConf) + ". Remove the mark, or write the name that the broker has now.");
+        String hidden = PluginSettings.explainHiddenName(brokerConf, brokerName(brokerConf));
+        if (hidden != null) {
+            print("WARNING", "settings", "the file " + hidden);
         }
         RocketMqVersion release = installedRelease();
         PluginSettings settings = PluginSettings.load(brokerConf, system, release == null ? "" : release.nameIfNewer());

@@ -48,7 +48,7 @@ public final class OwnFile {
         // The plug-in ignores blanks around a key, so a line of broker.conf with such a key is overridden too.
         all.keySet().removeIf(key -> own.containsKey(SettingValues.trim(key.toString())));
         for (String key : own.stringPropertyNames()) {
-            boolean lacksPrefix = PluginSetting.resemblesAny(PluginSetting.PREFIX + key) || key.matches("(?i)observ.*");
+            boolean lacksPrefix = PluginSetting.lacksPrefix(key) || key.matches("(?i)observ.*");
             all.setProperty(lacksPrefix ? LACKS_PREFIX + key : key, own.getProperty(key));
         }
         for (PluginSetting setting : PluginSetting.PATHS) {

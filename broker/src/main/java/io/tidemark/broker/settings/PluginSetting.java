@@ -146,6 +146,11 @@ enum PluginSetting {
                 .anyMatch(setting -> distance(letters, setting.key.toLowerCase(Locale.ROOT)) <= 2);
     }
 
+    /** Returns whether a name would resemble a setting's if it had the prefix. */
+    static boolean lacksPrefix(String name) {
+        return resemblesAny(PREFIX + name);
+    }
+
     /** Returns the Levenshtein distance. */
     private static int distance(String from, String to) {
         int[] edits = new int[to.length() + 1];

@@ -223,9 +223,17 @@ public final class PluginSettings {
         return read(brokerConf, bytes -> new String(bytes, StandardCharsets.ISO_8859_1));
     }
 
-    /** Returns whether a key is written in the result of {@link #readAsRocketMq}, but RocketMQ misses it because of a byte order mark. */
-    public static boolean hidesBehindMark(Properties brokerConf, String key) {
-        return !brokerConf.containsKey(key) && brokerConf.containsKey("\357\273\277" + key);
+    /**
+     * Explains that RocketMQ misses brokerName because of a byte order mark. Returns null if it does not.
+     *
+     * @param brokerConf the result of {@link #readAsRocketMq}
+     * @param name the name that the broker gets instead
+     */
+    public static @Nullable String explainHiddenName(Properties brokerConf, String name) {
+        return brokerConf.containsKey("brokerName") || !brokerConf.containsKey("\357\273\277brokerName")
+                ? null
+                : "has a byte order mark before brokerName, so RocketMQ ignores that line, and names the broker " + name
+                        + ". Remove the mark, or write the name that the broker has now.";
     }
 
     private static Properties read(Path brokerConf, Function<byte[], String> decoder) throws IOException {

@@ -40,7 +40,7 @@ final class SettingValues {
         for (String written : brokerConf.stringPropertyNames()) {
             if (written.startsWith(OwnFile.LACKS_PREFIX)) {
                 String key = trim(written.substring(OwnFile.LACKS_PREFIX.length()));
-                addMisspelt("", key, PluginSetting.PREFIX + key, brokerConf.getProperty(written));
+                addMisspelt("", key, brokerConf.getProperty(written));
                 continue;
             }
             if (!PluginSetting.mayResembleAny(written)) {
@@ -51,23 +51,24 @@ final class SettingValues {
                 this.brokerConf.setProperty(key, brokerConf.getProperty(written));
             } else if (key.toLowerCase(Locale.ROOT).startsWith(PluginSetting.PREFIX)
                     || PluginSetting.resemblesAny(key)) {
-                addMisspelt("", key, key, brokerConf.getProperty(written));
+                addMisspelt("", key, brokerConf.getProperty(written));
             }
         }
         for (String name : system.stringPropertyNames()) {
             if (PluginSetting.mayResembleAny(name)
                     && PluginSetting.resemblesAny(name)
                     && Arrays.stream(PluginSetting.values()).noneMatch(setting -> setting.property.equals(name))) {
-                addMisspelt("-D", name, name, system.getProperty(name));
+                addMisspelt("-D", name, system.getProperty(name));
             }
         }
     }
 
-    private void addMisspelt(String prefix, String name, String fullName, String value) {
+    private void addMisspelt(String prefix, String name, String value) {
         // If the line lacks its "=", the secret is part of the key.
         String shown = name.replaceFirst("(?is)(secret_?key)(?!_?(file|path)$).+", "$1...");
         boolean asksToObserve = (name + ' ' + value).toLowerCase(Locale.ROOT).contains("observ");
         misspeltAsksToObserve |= asksToObserve;
+        String fullName = PluginSetting.lacksPrefix(name) ? PluginSetting.PREFIX + name : name;
         misspelt.put(prefix + shown, asksToObserve ? PluginSetting.MODE : PluginSetting.nearest(fullName));
     }
 
