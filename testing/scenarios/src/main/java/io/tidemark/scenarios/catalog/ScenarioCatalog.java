@@ -4,6 +4,7 @@ import io.tidemark.scenarios.clients.ClientScenarios;
 import io.tidemark.scenarios.failures.FailureScenarios;
 import io.tidemark.scenarios.lag.LagScenario;
 import io.tidemark.scenarios.lag.ManualScenario;
+import io.tidemark.scenarios.month.OrdinaryMonth;
 import io.tidemark.scenarios.operations.BatchDeletes;
 import io.tidemark.scenarios.operations.BrokerTls;
 import io.tidemark.scenarios.operations.Operations;
@@ -83,6 +84,11 @@ public final class ScenarioCatalog {
         all.addAll(VerdictScenarios.all());
         all.addAll(delayed());
         all.add(new Observe());
+        // The four seeds give the second broker each of its roles.
+        all.add(new OrdinaryMonth(Distribution.V5_5_1, 0, OrdinaryMonth.DAYS));
+        all.add(new OrdinaryMonth(Distribution.V5_5_1, 2, OrdinaryMonth.DAYS));
+        all.add(new OrdinaryMonth(Distribution.V5_3, 3, OrdinaryMonth.DAYS));
+        all.add(new OrdinaryMonth(Distribution.V4_9, 1, OrdinaryMonth.DAYS));
         return all;
     }
 

@@ -37,9 +37,6 @@ import picocli.CommandLine.Spec;
                         + "a false notice, or a repeat that the plug-in must prevent.")
 final class ChaosCommand implements Callable<Integer> {
 
-    private static final List<Distribution> RELEASES =
-            List.of(Distribution.V4_9, Distribution.V5_1, Distribution.V5_3, Distribution.V5_5, Distribution.V5_5_1);
-
     private final PrintWriter out;
 
     @Spec
@@ -64,8 +61,9 @@ final class ChaosCommand implements Callable<Integer> {
     @Option(
             names = "--rocketmq",
             paramLabel = "VERSION",
-            description = "RocketMQ's release, such as 4.9 or 5.5 (default: ${DEFAULT-VALUE}).")
-    private String version = "5.3";
+            converter = ReleaseConverter.class,
+            description = "RocketMQ's release, such as 4.9 or 5.5 (default: 5.3).")
+    private Distribution release = Distribution.V5_3;
 
     @Option(
             names = "--only",
@@ -108,18 +106,13 @@ final class ChaosCommand implements Callable<Integer> {
     }
 
     private List<Chaos> runs() {
-        Distribution release = RELEASES.stream()
-                .filter(candidate -> (candidate.version() + ".").startsWith(version + "."))
-                .findFirst()
-                .orElseThrow(() -> usageError("--rocketmq=" + version + ", expected one of "
-                        + RELEASES.stream().map(Distribution::version).toList()));
         Stream<Topology> selected = topologies.isEmpty()
                 ? Stream.of(Topology.values()).filter(topology -> topology.existsIn(release))
                 : topologies.stream().distinct();
-        return selected.map(topology -> run(topology, release)).toList();
+        return selected.map(topology -> run(topology)).toList();
     }
 
-    private Chaos run(Topology topology, Distribution release) {
+    private Chaos run(Topology topology) {
         if (!topology.existsIn(release)) {
             throw usageError("RocketMQ " + release.version() + " has no " + topology + "; choose another --deployment");
         }

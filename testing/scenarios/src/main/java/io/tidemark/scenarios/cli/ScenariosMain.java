@@ -30,6 +30,7 @@ public final class ScenariosMain {
                 .addSubcommand(new ListCommand(out))
                 .addSubcommand(new RunCommand(out))
                 .addSubcommand(new ChaosCommand(out))
+                .addSubcommand(new MonthCommand(out))
                 .addSubcommand(new DemoCommand(out))
                 .addSubcommand(new PlaygroundCommand(out))
                 .addSubcommand(new DuplicatesCommand(out))

@@ -34,19 +34,24 @@ public record OperatorTools(Stage stage) {
     private Output output(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(0, Machine.tree().resolve("scripts/tidemark").toString());
-        return run(new ProcessBuilder(command), 0);
+        return require(0, command.toString(), run(new ProcessBuilder(command)));
     }
 
     /** What a command printed. */
-    public record Output(String out, String err) {}
+    public record Output(int exitCode, String out, String err) {}
 
     /** Runs a line as an operator would type it, in the scenario's directory and with {@code tidemark} on the path. */
     public Output shell(String line, int exitCode) throws IOException, InterruptedException {
+        return require(exitCode, line, shell(line));
+    }
+
+    /** As {@link #shell(String, int)}, with any exit code. */
+    public Output shell(String line) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", line)
                 .directory(stage.directory().toFile());
         builder.environment()
                 .merge("PATH", Machine.tree().resolve("scripts").toString(), (path, scripts) -> scripts + ":" + path);
-        return run(builder, exitCode);
+        return run(builder);
     }
 
     /** As {@link #tidemark}, with JSON output. */
@@ -64,24 +69,32 @@ public record OperatorTools(Stage stage) {
         }
     }
 
-    private Output run(ProcessBuilder builder, int exitCode) throws IOException, InterruptedException {
+    private static Output require(int exitCode, String command, Output output) throws IOException {
+        if (output.exitCode() != exitCode) {
+            throw new IOException(command + " failed: " + output.err() + output.out());
+        }
+        return output;
+    }
+
+    private Output run(ProcessBuilder builder) throws IOException, InterruptedException {
         builder.environment().keySet().removeIf(name -> name.startsWith("TIDEMARK_"));
         builder.environment().put("TIDEMARK_SERVERS", stage.tidemark().servers());
-        Path out = stage.directory().resolve("tool.out");
-        Path errors = stage.directory().resolve("tool.err");
+        Path out = Files.createTempFile(stage.directory(), "tool", ".out");
+        Path errors = Files.createTempFile(stage.directory(), "tool", ".err");
         Process process = builder.redirectOutput(out.toFile())
                 .redirectError(errors.toFile())
                 .start();
         try {
-            if (!process.waitFor(ClusterNode.PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                    || process.exitValue() != exitCode) {
-                throw new IOException(String.join(" ", builder.command()) + " failed: " + Files.readString(errors)
-                        + Files.readString(out));
+            if (!process.waitFor(ClusterNode.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+                throw new IOException(
+                        String.join(" ", builder.command()) + " did not end: " + Files.readString(errors));
             }
-            return new Output(Files.readString(out), Files.readString(errors));
+            return new Output(process.exitValue(), Files.readString(out), Files.readString(errors));
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
+            Files.delete(out);
+            Files.delete(errors);
         }
     }
 }

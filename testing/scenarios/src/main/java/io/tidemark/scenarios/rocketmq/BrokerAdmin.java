@@ -192,6 +192,12 @@ public final class BrokerAdmin {
                 Map.of("topic", topic, "group", group, "timestamp", epochMillis, "isForce", true, "offset", -1));
     }
 
+    /** Skips a stopped group's backlog in one queue, with the requests of {@code mqadmin} for version 4. */
+    public void skipWhileStopped(String topic, String group, int queueId) throws IOException {
+        remoting.call(address, RequestCode.GET_CONSUME_STATS, Map.of("consumerGroup", group, "topic", topic));
+        commit(topic, group, queueId, ends(topic, queueId + 1).getOrDefault(queueId, 0L));
+    }
+
     public void cloneGroup(String topic, String source, String destination) throws IOException {
         remoting.call(
                 address,
