@@ -143,6 +143,12 @@ public final class RowKey {
         return isDerivedTopic(topic(row), group(row));
     }
 
+    /** As {@link #isOfDerivedTopic}, and also for the first form of POP's retry topics, which joins the group and the topic with '_'. */
+    public static boolean isOfRetries(String row) {
+        return row.charAt(0) == '%'
+                && (isOfDerivedTopic(row) || row.startsWith(NameRules.RETRY_PREFIX + group(row) + '_'));
+    }
+
     /** Returns whether a topic is the group's retry topic, one of its POP retry topics, or its dead-letter topic. */
     public static boolean isDerivedTopic(String topic, String group) {
         return topic.equals(NameRules.RETRY_PREFIX + group)

@@ -8,9 +8,8 @@ package io.tidemark.core.protocol;
  * @param operation a random number above 0 that all requests of one operation share, or 0
  * @param imported whether a {@link RequestCode#COMMIT_OFFSETS} by an operator is part of an import
  * @param undoes the revision that a {@link RequestCode#RESTORE_OFFSETS} undoes, or 0
- * @param queueIfAbsent whether the change may wait for a broker that is not attached
  */
-public record AuthorHeader(String reason, long operation, boolean imported, long undoes, boolean queueIfAbsent) {
+public record AuthorHeader(String reason, long operation, boolean imported, long undoes, ChangeTerms terms) {
     /*
      * An operator's change is stored with its kind, the sender's account and IP address, and these optional fields. The changes are 207,
      * 215, 222, 314, 11001 with byOperator, 11011 to 11013, 11020, 11026, 11030 to 11032 and 11038.
@@ -40,9 +39,9 @@ public record AuthorHeader(String reason, long operation, boolean imported, long
         }
     }
 
-    /** Creates the header of a change that may not wait for a broker. */
+    /** Creates the header of a change without terms. */
     public AuthorHeader(String reason, long operation, boolean imported, long undoes) {
-        this(reason, operation, imported, undoes, false);
+        this(reason, operation, imported, undoes, ChangeTerms.NONE);
     }
 
     /**
@@ -60,18 +59,17 @@ public record AuthorHeader(String reason, long operation, boolean imported, long
                 fields.nonNegativeOr(FieldName.OPERATION, 0),
                 kind != null,
                 fields.nonNegativeOr(FieldName.UNDOES, 0),
-                fields.flag(FieldName.QUEUE_IF_ABSENT));
+                ChangeTerms.from(fields));
     }
 
     /** Returns a request's other fields followed by these. */
     public ExtFields addTo(ExtFields others) {
         ExtFields.Builder fields = ExtFields.builder();
         others.forEach(fields::add);
-        return fields.addUnlessEmpty(FieldName.REASON, reason)
+        fields.addUnlessEmpty(FieldName.REASON, reason)
                 .addUnless(FieldName.OPERATION, operation, 0)
                 .addUnlessEmpty(FieldName.KIND, imported ? IMPORT : "")
-                .addUnless(FieldName.UNDOES, undoes, 0)
-                .addUnlessEmpty(FieldName.QUEUE_IF_ABSENT, queueIfAbsent ? "true" : "")
-                .build();
+                .addUnless(FieldName.UNDOES, undoes, 0);
+        return terms.addTo(fields).build();
     }
 }

@@ -159,6 +159,18 @@ public final class FieldName {
     /** {@code true} in an operator's change that may wait for a broker that is not attached. */
     public static final String QUEUE_IF_ABSENT = "queueIfAbsent";
 
+    /** {@code true} in an operator's change that may move a group with connected pull or broadcasting consumers. */
+    public static final String RISK_SKIPS_OR_REPEATS = "riskSkipsOrRepeats";
+
+    /** The {@linkplain ChangeTerms.Reach brokers} that an operator's change must reach. */
+    public static final String REACH = "reach";
+
+    /** When the offsets of an operator's change were the group's, in milliseconds since the epoch. */
+    public static final String OFFSETS_AS_OF = "offsetsAsOf";
+
+    /** In the response to a broker's write, the topics whose facts the broker is to report at once, with commas between them. */
+    public static final String REPORT_TOPICS = "reportTopics";
+
     /** The kind of change that {@link RequestCode#CHECK_CHANGE} checks. */
     public static final String CHANGE = "change";
 

@@ -22,6 +22,11 @@ public record SnapshotOrigin(String clusterId, String nodeId) {
         return new SnapshotOrigin(clusterId, whole ? EXPORT : EXPORT_OF_A_PART);
     }
 
+    /** Returns whether the file is an export, and not a backup or a node's own. */
+    public boolean isExport() {
+        return nodeId.equals(EXPORT) || isOfAPart();
+    }
+
     /** Returns whether this is a partial export, which may omit some of the cluster's positions. */
     public boolean isOfAPart() {
         return nodeId.equals(EXPORT_OF_A_PART);

@@ -96,9 +96,23 @@ public record QueueDetails(
      *     varint  t                      number of all the broker's topics; left out with the rest if the lists do not fit, and by 0.8.0
      *       varint n, byte[n]            each: the name
      *       varint q                     number of queues
-     *     varint  listsGroups            0 if the broker creates a group for any consumer
+     *     varint  listsGroups            1; a plug-in of 0.9.0 sends 0 if the broker creates a group for any consumer
      *     varint  g                      number of all the broker's groups; only if listsGroups is 1
      *       varint n, byte[n]            each: the name
+     *     varint  i                      number of groups whose consumers cannot follow a reset exactly; left out with the rest by 0.9.0
+     *       varint n, byte[n]            each: the name
+     *       varint kind                  1: a pull consumer is connected; 2: a broadcasting one
+     *     varint  a                      number of topics that a node has asked about since the last report
+     *       varint n, byte[n]            each: the name
+     *       varint hasRoute              0 if no name server has responded
+     *       varint b                     number of brokers in the topic's route; only if hasRoute is 1
+     *         varint n, byte[n]          each: the name, then the master's address, which is empty without a master
+     *         varint n, byte[n]
+     *       varint q                     number of this broker's queues
+     *         varint queueId             each, in ascending order
+     *         varint end                 the offset after the newest message
+     *         varint oldest              the offset of the oldest message on the broker's disk
+     *         varint oldestMillis + 1    when that message was stored; 0: unknown
      *     ...                            decoders skip the rest of the name
      */
 
@@ -325,7 +339,7 @@ public record QueueDetails(
                         reader.count("resets"),
                         at -> at.byQueueId(queueId -> new Reset(
                                 queueId, at.number("observation"), at.number("target"), at.number("offset") - 1)));
-        BrokerCatalog catalog = reader.in().position() >= end ? null : BrokerCatalog.decode(reader);
+        BrokerCatalog catalog = reader.in().position() >= end ? null : BrokerCatalog.decode(reader, end);
         return new QueueDetails(truncated, readable, groups, rows, causes, reads, filters, turns, resets, catalog);
     }
 

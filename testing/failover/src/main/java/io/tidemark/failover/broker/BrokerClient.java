@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AuthorHeader;
+import io.tidemark.core.protocol.ChangeTerms;
 import io.tidemark.core.protocol.ChangedResponseHeader;
 import io.tidemark.core.protocol.ClaimBrokerRequestHeader;
 import io.tidemark.core.protocol.ClaimResponseHeader;
@@ -49,7 +50,7 @@ import java.util.function.Function;
 final class BrokerClient implements AutoCloseable {
 
     /** The checks are about changes that wait for a master, too. */
-    private static final AuthorHeader QUEUED = new AuthorHeader("", 0, false, 0, true);
+    private static final AuthorHeader QUEUED = new AuthorHeader("", 0, false, 0, ChangeTerms.NONE.queued());
 
     private static final byte[] NO_BODY = {};
 
