@@ -6,6 +6,7 @@ import io.tidemark.broker.host.offsets.StockOffsetTable;
 import io.tidemark.broker.host.release.Mechanism;
 import io.tidemark.broker.host.release.Mechanisms;
 import io.tidemark.broker.host.release.RocketMqVersion;
+import io.tidemark.broker.lag.Questions;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.SystemEnvironment;
@@ -43,6 +44,7 @@ final class CoreAssembly {
     final RocketMqBroker broker;
     final Path store;
     final ClusterGuard guard;
+    final Questions questions = new Questions();
     final Supplier<Tidemark> connections;
     final Replicator replicator;
 
@@ -81,7 +83,7 @@ final class CoreAssembly {
         guard = new ClusterGuard(
                 settings, brokerName, broker::isOwnOrMasterAddress, store.resolve("tidemark.cluster"), logger::warn);
         guard.start();
-        connections = () -> new ClusterConnection(settings, brokerName, guard);
+        connections = () -> new ClusterConnection(settings, brokerName, guard).passingQuestionsTo(questions::add);
         if (settings.strict) {
             requireReachable(connections, settings);
         }

@@ -52,7 +52,8 @@ final class ReportAssembly {
                 new Neighbours(cluster::others, core.store.resolve("tidemark.retired"), core.logger::warn),
                 new ClusterConnection(core.settings, core.brokerName, core.guard),
                 core.logger);
-        queues = new RocketMqQueues(core.controller, core.broker.log(), heartbeats, core.broker.consumers().pulls);
+        queues = new RocketMqQueues(
+                core.controller, core.broker.log(), heartbeats, core.broker.consumers().pulls, cluster);
         lag = new LagTracker(
                 core.table::rows,
                 core.table.changes(),
@@ -76,7 +77,7 @@ final class ReportAssembly {
     /** Starts the threads, which end when the replicator stops. */
     void start() {
         if (core.mechanisms.isOn(Mechanism.REPORTS)) {
-            new Reporter(lag, core.connections.get(), core.replicator::token, core.logger)
+            new Reporter(lag, core.questions, core.connections.get(), core.replicator::token, core.logger)
                     .start(core.replicator::isStopped);
             cluster.start(core.broker::isRunning, core.replicator::isStopped);
         }

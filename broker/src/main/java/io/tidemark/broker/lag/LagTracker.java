@@ -77,7 +77,7 @@ public final class LagTracker {
         this.table = table;
         this.changes = changes;
         this.queues = queues;
-        this.catalog = new CatalogReporter(queues);
+        this.catalog = new CatalogReporter(queues, nanoClock);
         this.filterEvents = new FilterEvents(history);
         this.resets = resets;
         this.nanoClock = nanoClock;
@@ -159,8 +159,12 @@ public final class LagTracker {
         hasAllRows = false;
     }
 
-    /** Makes one pass over the table, and returns its report. */
     QueueReport pass() {
+        return pass(Collections.emptyList());
+    }
+
+    /** Makes one pass over the table, and returns its report, with the facts of the topics that a node has asked about. */
+    QueueReport pass(List<String> asked) {
         long now = millis();
         long wall = wallMillis.getAsLong();
         isTracking = true;
@@ -212,11 +216,11 @@ public final class LagTracker {
         lagging.forEach(row -> row.addTurnsTo(report, now));
         groups.values().forEach(group -> group.addProgressTo(report, now));
         report.resetsOnServer(queues.resetsOnServer());
-        catalog.addTo(report);
+        catalog.addTo(report, asked);
         return report;
     }
 
-    /** Whether the broker's topics or groups have changed since the last pass. */
+    /** Whether the broker's catalog has changed since the last pass. */
     boolean hasNewCatalog() {
         return catalog.hasChanged();
     }

@@ -12,6 +12,9 @@ public interface Queues {
     /** Returns the offset of a queue's oldest message that consumers can read, also from a tiered store. */
     long start(String topic, int queueId);
 
+    /** Returns the offset of a queue's oldest message on the broker's own disk. */
+    long localStart(String topic, int queueId);
+
     /** Returns the offset after a queue's newest message; 0 if the topic does not exist. */
     long end(String topic, int queueId);
 
@@ -27,9 +30,18 @@ public interface Queues {
     /** Returns the names of the broker's topics, as a live view. */
     Set<String> topics();
 
-    /** Returns the names of the broker's groups as a live view, or null if the broker creates a group for any consumer. */
-    @Nullable
+    /** Returns the names of the broker's groups, as a live view. */
     Set<String> groups();
+
+    /** Returns the groups that have a connected consumer of this style. */
+    Set<String> groupsWith(Subscriber.Style style);
+
+    /**
+     * Asks the name servers for the brokers that have readable queues of a topic, and returns the master's address, or "", of each.
+     * Returns null if no name server responds.
+     */
+    @Nullable
+    Map<String, String> route(String topic);
 
     /** Returns the filter of a subscription, or null if the subscription is not known. */
     @Nullable

@@ -4,14 +4,14 @@ import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.QueueReport;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Sends a queue report every 5 s while the broker holds its claim, and earlier if its topics or groups have changed. It has a thread and a connection of its own, so neither
- * a slow disk nor a large report delays requests or the replication of offsets.
+ * Sends a queue report every 5 s while the broker holds its claim, and earlier if its catalog has changed or a node has asked.
+ * It has a thread and a connection of its own, so neither a slow disk nor a large report delays requests or the replication of offsets.
  */
 public final class Reporter {
     static final long INTERVAL_MILLIS = 5_000;
@@ -19,10 +19,11 @@ public final class Reporter {
     /** How often a broker without a claim checks for one. */
     private static final long POLL_MILLIS = 200;
 
-    /** How often the pause between two reports checks the topics and groups. A node waits 1.5 s for a report of a new topic. */
+    /** How often the pause between two reports checks the catalog. */
     private static final long CATALOG_MILLIS = 500;
 
     private final LagTracker tracker;
+    private final Questions questions;
     private final Tidemark tidemark;
     private final LongSupplier claimToken;
     private final PluginLog logger;
@@ -33,8 +34,10 @@ public final class Reporter {
     private String warned = "";
 
     /** @param claimToken supplies the token of the broker's claim, or 0 if it holds none */
-    public Reporter(LagTracker tracker, Tidemark tidemark, LongSupplier claimToken, PluginLog logger) {
+    public Reporter(
+            LagTracker tracker, Questions questions, Tidemark tidemark, LongSupplier claimToken, PluginLog logger) {
         this.tracker = tracker;
+        this.questions = questions;
         this.tidemark = tidemark;
         this.claimToken = claimToken;
         this.logger = logger;
@@ -59,11 +62,11 @@ public final class Reporter {
         }
     }
 
-    /** Pauses between two steps. A change of the topics or groups ends the pause after a successful report. */
+    /** Pauses between two steps. A node's question ends the pause, and so does a change of the catalog after a successful report. */
     void pause(long millis) {
         for (long left = millis; left > 0; left -= CATALOG_MILLIS) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(left, CATALOG_MILLIS)));
-            if (token != 0 && warned.isEmpty() && tracker.hasNewCatalog()) {
+            if (questions.await(TimeUnit.MILLISECONDS.toNanos(Math.min(left, CATALOG_MILLIS)))
+                    || (token != 0 && warned.isEmpty() && tracker.hasNewCatalog())) {
                 return;
             }
         }
@@ -71,6 +74,7 @@ public final class Reporter {
 
     /** Sends one report if the broker holds a claim. Returns how long to pause afterwards, in milliseconds. */
     long step() {
+        List<String> asked = questions.take();
         long current = claimToken.getAsLong();
         if (current != token) {
             // Another broker may have been the master meanwhile.
@@ -81,7 +85,7 @@ public final class Reporter {
             return POLL_MILLIS;
         }
         try {
-            send(tracker.pass());
+            send(tracker.pass(asked));
         } catch (IOException e) {
 
             warn("failed", "cannot report the queues, so Tidemark shows no lag; retrying: " + e.getMessage());

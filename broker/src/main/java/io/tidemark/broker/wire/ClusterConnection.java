@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public final class ClusterConnection implements Tidemark, ReplicaSink {
     private String followedCluster = "";
 
     private boolean isLastWriteConfirmed;
+    private Consumer<List<String>> questions = topics -> {};
 
     /** Creates a connection that takes every listed server for a node of the same cluster. */
     public ClusterConnection(PluginSettings settings, String brokerName) {
@@ -53,6 +55,12 @@ public final class ClusterConnection implements Tidemark, ReplicaSink {
         this.brokerName = brokerName;
         this.cluster = new Cluster(settings, guard, () -> request(DESCRIBE_CLAIM));
         this.observing = settings.observes;
+    }
+
+    /** Sets the listener that gets the topics whose facts a node wants reported at once, and returns this connection. */
+    public ClusterConnection passingQuestionsTo(Consumer<List<String>> listener) {
+        questions = listener;
+        return this;
     }
 
     @Override
@@ -194,6 +202,10 @@ public final class ClusterConnection implements Tidemark, ReplicaSink {
     private List<RejectedOffset> send(RequestFrame request, List<Row> rows) throws IOException {
         return cluster.write(request.body(Bodies.encodeRows(rows)), response -> {
             isLastWriteConfirmed = response.flag("confirmed");
+            String topics = response.optionalText("reportTopics");
+            if (!topics.isEmpty()) {
+                questions.accept(Arrays.asList(topics.split(",", -1)));
+            }
             return Bodies.decodeRejections(response.body(), rows);
         });
     }

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -216,22 +215,10 @@ public final class QueueReport {
         resetsOnServer = isSet;
     }
 
-    /**
-     * Adds all of the broker's topics and groups, or nothing if they do not fit. Must be the last addition.
-     *
-     * @param queues the number of queues of each topic
-     * @param groups null if the broker creates a group for any consumer
-     */
-    public void catalog(Map<String, Integer> queues, @Nullable Set<String> groups) {
-        FrameWriter out = new FrameWriter().varint(queues.size());
-        queues.forEach((topic, count) -> out.text(topic).varint(count));
-        out.varint(groups == null ? 0 : 1);
-        if (groups != null) {
-            out.varint(groups.size());
-            groups.forEach(out::text);
-        }
-        int names = queues.size() + (groups == null ? 0 : groups.size());
-        catalog = fits(0, names, out.size(), 1) ? out : null;
+    /** Adds the catalog if it fits. Must be the last addition. */
+    public void catalog(CatalogReport lists) {
+        FrameWriter out = lists.encode();
+        catalog = fits(0, lists.elements(), out.size(), 1) ? out : null;
     }
 
     private boolean start(Section section, String name, int count, int bytesEach) {

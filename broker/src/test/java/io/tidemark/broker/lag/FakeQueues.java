@@ -38,8 +38,8 @@ final class FakeQueues implements Queues {
 
     final Set<String> topics = new HashSet<>();
 
-    @Nullable
-    Set<String> groups;
+    Set<String> groups = Set.of();
+    Set<String> pulling = Set.of();
 
     @Override
     public Set<String> topics() {
@@ -47,8 +47,23 @@ final class FakeQueues implements Queues {
     }
 
     @Override
-    public @Nullable Set<String> groups() {
+    public Set<String> groups() {
         return groups;
+    }
+
+    @Override
+    public Set<String> groupsWith(Subscriber.Style style) {
+        return style == Subscriber.Style.PULL ? pulling : Set.of();
+    }
+
+    @Override
+    public Map<String, String> route(String topic) {
+        return Map.of("broker-x", "10.0.0.3:10911");
+    }
+
+    @Override
+    public long localStart(String topic, int queueId) {
+        return start(topic, queueId);
     }
 
     @Override

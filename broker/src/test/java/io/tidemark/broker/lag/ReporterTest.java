@@ -13,6 +13,7 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.lag.BrokerCatalog;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
+import io.tidemark.core.protocol.lag.TopicFacts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ class ReporterTest {
     private final RecordedLog log = new RecordedLog();
     private final List<RemotingCommand> reports = new CopyOnWriteArrayList<>();
     private final FakeQueues queues = new FakeQueues();
+    private final Questions questions = new Questions();
     private long token = 7;
     private long nanos;
     private final Reporter reporter = new Reporter(
@@ -40,6 +42,7 @@ class ReporterTest {
                     (kind, text) -> {},
                     () -> nanos,
                     () -> 0),
+            questions,
             tidemark,
             () -> token,
             log);
@@ -65,7 +68,7 @@ class ReporterTest {
 
     @Test
     @Timeout(30)
-    void aNewTopicOrGroupEndsThePauseAndIsReported() {
+    void aNewTopicGroupOrPullConsumerEndsThePauseAndIsReported() {
         reporter.step();
         queues.topics.addAll(Set.of("unread", "@invalid"));
         reporter.pause(TimeUnit.HOURS.toMillis(1));
@@ -73,15 +76,43 @@ class ReporterTest {
         queues.groups = Set.of("billing");
         reporter.pause(TimeUnit.HOURS.toMillis(1));
         reporter.step();
+        queues.pulling = Set.of("billing");
+        reporter.pause(TimeUnit.HOURS.toMillis(1));
+        reporter.step();
 
         assertThat(reports)
-                .extracting(report -> requireNonNull(
-                                QueueReportBody.decode(report.body()).details())
-                        .catalog())
+                .extracting(ReporterTest::catalog)
                 .containsExactly(
-                        new BrokerCatalog(Map.of(), null),
-                        new BrokerCatalog(Map.of("unread", 1L), null),
-                        new BrokerCatalog(Map.of("unread", 1L), Set.of("billing")));
+                        new BrokerCatalog(Map.of(), Set.of(), Map.of(), Map.of()),
+                        new BrokerCatalog(Map.of("unread", 1L), Set.of(), Map.of(), Map.of()),
+                        new BrokerCatalog(Map.of("unread", 1L), Set.of("billing"), Map.of(), Map.of()),
+                        new BrokerCatalog(
+                                Map.of("unread", 1L),
+                                Set.of("billing"),
+                                Map.of("billing", BrokerCatalog.PULL),
+                                Map.of()));
+    }
+
+    private static BrokerCatalog catalog(RemotingCommand report) {
+        return requireNonNull(
+                requireNonNull(QueueReportBody.decode(report.body()).details()).catalog());
+    }
+
+    @Test
+    @Timeout(30)
+    void aQuestionEndsThePauseAndIsAnsweredOnce() {
+        reporter.step();
+        questions.add(List.of("orders"));
+        reporter.pause(TimeUnit.HOURS.toMillis(1));
+        reporter.step();
+        reporter.step();
+
+        TopicFacts facts = new TopicFacts(
+                Map.of("broker-x", "10.0.0.3:10911"),
+                List.of(new TopicFacts.Queue(0, 5, 0, queues.storeMillis("orders", 0, 0))));
+        assertThat(reports)
+                .extracting(report -> catalog(report).asked())
+                .containsExactly(Map.of(), Map.of("orders", facts), Map.of());
     }
 
     @Test

@@ -182,7 +182,7 @@ public final class Heartbeats {
         for (String group : groups) {
             for (Channel connection : connections.apply(group)) {
                 Subscriber consumer = consumersOf(connection).get(group);
-                if (consumer != null && consumer.style == style) {
+                if (consumer != null && consumer.style == style && connection.isOpen()) {
                     byGroup.computeIfAbsent(group, absent -> new HashSet<>()).addAll(consumer.filters.keySet());
                 }
             }

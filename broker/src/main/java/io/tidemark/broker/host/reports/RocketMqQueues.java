@@ -48,10 +48,17 @@ public final class RocketMqQueues implements Queues {
     private final RocketMqLog log;
     private final Heartbeats heartbeats;
     private final PullOffsets pulls;
+    private final ClusterBrokers cluster;
     private final ReadRestrictions restrictions;
     private final DefaultMessageStore store;
 
-    public RocketMqQueues(BrokerController controller, RocketMqLog log, Heartbeats heartbeats, PullOffsets pulls) {
+    public RocketMqQueues(
+            BrokerController controller,
+            RocketMqLog log,
+            Heartbeats heartbeats,
+            PullOffsets pulls,
+            ClusterBrokers cluster) {
+        this.cluster = cluster;
         this.controller = controller;
         this.log = log;
         this.heartbeats = heartbeats;
@@ -86,8 +93,7 @@ public final class RocketMqQueues implements Queues {
     public long storeMillis(String topic, int queueId, long offset) {
         // A tiered store would fetch the message from remote storage. The oldest local message gives a lower bound for
         // its age.
-        return store.getMessageStoreTimeStamp(
-                topic, queueId, Math.max(offset, store.getMinOffsetInQueue(topic, queueId)));
+        return store.getMessageStoreTimeStamp(topic, queueId, Math.max(offset, localStart(topic, queueId)));
     }
 
     @Override
@@ -108,13 +114,26 @@ public final class RocketMqQueues implements Queues {
     }
 
     @Override
-    public @Nullable Set<String> groups() {
-        return controller.getBrokerConfig().isAutoCreateSubscriptionGroup()
-                ? null
-                : controller
-                        .getSubscriptionGroupManager()
-                        .getSubscriptionGroupTable()
-                        .keySet();
+    public Set<String> groups() {
+        return controller
+                .getSubscriptionGroupManager()
+                .getSubscriptionGroupTable()
+                .keySet();
+    }
+
+    @Override
+    public Set<String> groupsWith(Subscriber.Style style) {
+        return heartbeats.topics(style, group -> connections(group).keySet()).keySet();
+    }
+
+    @Override
+    public @Nullable Map<String, String> route(String topic) {
+        return cluster.route(topic);
+    }
+
+    @Override
+    public long localStart(String topic, int queueId) {
+        return store.getMinOffsetInQueue(topic, queueId);
     }
 
     private long firstMatch(String topic, int queueId, long from, long to, Set<Integer> tagCodes) {
