@@ -1,5 +1,10 @@
 package io.tidemark.server;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+
+import io.tidemark.core.file.FileModes;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.OffsetStore;
@@ -8,6 +13,9 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableListener;
 import io.tidemark.server.settings.SettingsException;
 import io.tidemark.table.FrozenOffsets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rejects a {@code brokerName} under which positions are already stored. Requests that name this broker go to the
- * default table, so those positions would become unreachable and RocketMQ's consumers would skip messages.
+ * Rejects a {@code brokerName} that would make stored positions unreachable, so that RocketMQ's consumers would skip messages. Requests
+ * that name this broker go to the default table. So no position may be stored under that name, and the default table may not have the
+ * positions of another broker. The file {@code broker-name} has the name with which the node last served.
  *
  * <p>The check runs twice. A node that has just opened has only its last snapshot, or nothing if it is new; the rest of
  * the log is applied once there is a leader. Runs on the node's main thread, which may block.
@@ -30,6 +39,11 @@ final class BrokerNameCheck {
     private static final long PAUSE_MILLIS = 20;
 
     private final String brokerName;
+    private final Path file;
+
+    /** The name in the file, or "". */
+    private final String previous;
+
     private final OffsetStore store;
     private final CompletableFuture<?> ending;
 
@@ -37,10 +51,13 @@ final class BrokerNameCheck {
     private volatile String lastFailure = "no response from the store yet";
 
     /**
-     * @param brokerName the setting, or "" if it is not set, which is always valid
+     * @param brokerName the setting, or "" if it is not set
      * @param ending completes when the node must shut down, which ends any wait
      */
-    BrokerNameCheck(String brokerName, OffsetStore store, CompletableFuture<?> ending) {
+    BrokerNameCheck(String brokerName, Path dataDirectory, OffsetStore store, CompletableFuture<?> ending)
+            throws IOException {
+        this.file = dataDirectory.resolve("broker-name");
+        this.previous = Files.exists(file) ? Files.readString(file).strip() : "";
         this.brokerName = brokerName;
         this.store = store;
         this.ending = ending;
@@ -49,10 +66,10 @@ final class BrokerNameCheck {
     /**
      * Checks the locally loaded table, to reject the name early if possible.
      *
-     * @throws SettingsException if positions are stored under that name
+     * @throws SettingsException if positions would become unreachable
      */
     void checkLoaded() throws SettingsException {
-        boolean checked = brokerName.isEmpty() || check(ReadConsistency.STALE);
+        boolean checked = isUnused() || check(ReadConsistency.STALE);
         LOG.debug("brokerName checked against the loaded table: {}", checked);
     }
 
@@ -60,19 +77,33 @@ final class BrokerNameCheck {
      * Checks all committed data, and waits until it can be read.
      *
      * @return false if the node began to shut down first
-     * @throws SettingsException if positions are stored under that name
+     * @throws SettingsException if positions would become unreachable
      */
-    boolean checkCommitted() throws SettingsException, InterruptedException {
-        if (brokerName.isEmpty()) {
+    boolean checkCommitted() throws SettingsException, InterruptedException, IOException {
+        if (isUnused()) {
             return true;
         }
         while (!ending.isDone()) {
             if (check(ReadConsistency.LINEARIZABLE)) {
+                if (!brokerName.equals(previous)) {
+                    FileModes.replace(
+                            Files.writeString(
+                                    file.resolveSibling("broker-name.tmp"),
+                                    brokerName,
+                                    CREATE,
+                                    TRUNCATE_EXISTING,
+                                    SYNC),
+                            file);
+                }
                 return true;
             }
             Thread.sleep(PAUSE_MILLIS);
         }
         return false;
+    }
+
+    private boolean isUnused() {
+        return brokerName.isEmpty() && previous.isEmpty();
     }
 
     /** Returns the failure that clients get until the committed data has been checked. Thread-safe. */
@@ -91,7 +122,14 @@ final class BrokerNameCheck {
         if (table.isEmpty()) {
             return false;
         }
-        long positions = positionsOf(brokerName, table.get());
+        long ofPrevious = previous.isEmpty() || previous.equals(brokerName) ? 0 : positionsOf("", table.get());
+        if (ofPrevious > 0) {
+            throw new SettingsException(List.of("brokerName=" + brokerName + ", but positions=" + ofPrevious
+                    + " were stored with brokerName=" + previous
+                    + ", and that broker's consumers would no longer find them. Restore the previous setting. If you have renamed the broker itself, delete "
+                    + file));
+        }
+        long positions = brokerName.isEmpty() ? 0 : positionsOf(brokerName, table.get());
         if (positions > 0) {
             throw new SettingsException(List.of("brokerName=" + brokerName + ", but positions=" + positions
                     + " are already stored under that name and would become unreachable. Restore the"

@@ -24,6 +24,7 @@ import io.tidemark.server.settings.ServerSettings;
 import io.tidemark.server.settings.SettingsException;
 import io.tidemark.server.verdict.GainFile;
 import io.tidemark.server.verdict.SkipReader;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
@@ -194,7 +195,7 @@ final class NodeProcess {
             logWriter.every(15, gain::save);
             open.peers().ifPresent(lag::start);
             open.peers().ifPresent(listener.brokerMembers()::start);
-            startServing(open, store, settings.brokerName());
+            startServing(open, store, settings);
 
             NodeExitCode code = ending.join();
             LOG.info("node={} is stopping: {}", settings.store().nodeId(), code);
@@ -225,10 +226,12 @@ final class NodeProcess {
      * Starts serving from the open store. Writes and linearizable reads are enabled once brokerName is known to match
      * the stored data, and that data has the newest format level. On a mismatch the node exits.
      */
-    private void startServing(OpenStore open, StartingStore store, String brokerName) throws InterruptedException {
-        BrokerNameCheck check = new BrokerNameCheck(brokerName, open.store(), ending);
+    private void startServing(OpenStore open, StartingStore store, ServerSettings settings)
+            throws InterruptedException {
         FormatRaise raise = new FormatRaise(open.store(), ending);
         try {
+            BrokerNameCheck check =
+                    new BrokerNameCheck(settings.brokerName(), settings.store().rootDir(), open.store(), ending);
             check.checkLoaded();
             store.opened(open.store(), () -> raise.isRaised() ? check.whyNotYet() : raise.whyNotYet());
             if (check.checkCommitted() && raise.await()) {
@@ -236,6 +239,10 @@ final class NodeProcess {
             }
         } catch (SettingsException e) {
             errors.println(e.getMessage());
+            end(NodeExitCode.BAD_SETTINGS, NodeExitCode.BAD_SETTINGS);
+        } catch (IOException e) {
+            errors.println("cannot read or write the file broker-name in storePathRootDir="
+                    + settings.store().rootDir() + ": " + e + ". Check its permissions, and the disk's free space");
             end(NodeExitCode.BAD_SETTINGS, NodeExitCode.BAD_SETTINGS);
         }
     }

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
  *   history/                   the history store; derived data, which the node can rebuild
  *   history.import             exported history; deleted once it is imported
  *   misdated                   the periods whose changes a wrong clock has misdated, if there are any
+ *   broker-name                the setting brokerName with which the node last served, once it has had one
  *   gain.json                  a week's figures for the report on the brokers
  *   raft/meta/raft-meta        term and vote
  *   raft/meta/log-end          how far the log was fsynced

@@ -3,12 +3,15 @@ package io.tidemark.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.testkit.cluster.ClusterNode;
 import io.tidemark.testkit.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.SerializeType;
@@ -87,6 +90,37 @@ class RocketMqClusterTest {
         node.start();
         assertThat(node.awaitExit()).isEqualTo(BAD_SETTINGS);
         assertThat(node.output()).contains("brokerName=broker-a, but positions=1 are already stored under that name");
+    }
+
+    /** The default broker's positions would become another broker's, and its own consumers would find no offset. */
+    @Test
+    @Tag("slow")
+    void nodeRejectsAnotherBrokerNameWhileTheDefaultBrokerHasPositions() throws Exception {
+        LocalCluster cluster = clusters.create(directory, 1);
+        cluster.set("brokerName", "mistyped");
+        cluster.form();
+        ClusterNode node = cluster.awaitLeader();
+        node.kill();
+        cluster.set("brokerName", "broker-a");
+        node.start();
+        cluster.awaitLeader();
+        PositionKey key = PositionKey.of("broker-a", "orders", "billing", 0);
+        try (TidemarkClient client = cluster.client()) {
+            client.commit(new Position(key, 7));
+        }
+        node.kill();
+
+        for (String other : List.of("broker-b", "")) {
+            cluster.set("brokerName", other);
+            node.start();
+            assertThat(node.awaitExit()).isEqualTo(BAD_SETTINGS);
+            assertThat(node.output()).contains("brokerName=" + other + ", but", "brokerName=broker-a");
+        }
+        cluster.set("brokerName", "broker-a");
+        node.start();
+        try (TidemarkClient client = cluster.client()) {
+            assertThat(client.fetch(key).offset()).contains(7L);
+        }
     }
 
     @Test
