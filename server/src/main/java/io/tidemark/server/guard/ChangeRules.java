@@ -1,7 +1,6 @@
 package io.tidemark.server.guard;
 
-import static java.util.stream.Collectors.toMap;
-import static java.util.stream.Collectors.toSet;
+import static java.util.Objects.requireNonNull;
 
 import io.tidemark.advice.spelling.NearestName;
 import io.tidemark.advice.spelling.ShellWord;
@@ -10,78 +9,88 @@ import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.lag.BrokerCatalog;
 import io.tidemark.core.text.Words;
 import io.tidemark.server.guard.OperatorChange.Target;
-import io.tidemark.server.lag.LagView;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.table.ChangeKind;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Decides whether an operator's change can take effect on the site, as this node knows the site at one moment. */
+/**
+ * Decides whether an operator's change can take effect whole and exactly, as this node knows the site at one moment. Plans, commands and
+ * Java calls all get their decision from {@link #objection}. Not thread-safe.
+ */
 final class ChangeRules {
 
     private static final String QUEUE_IT = "add --queue-if-absent (in Java, call queueIfAbsent())";
 
-    /** A master in contact writes at least every 1.5 s. It is listed as attached for longer, which would let too many changes wait. */
-    private static final long SILENT_MILLIS = 3_000;
+    private final OperatorChange change;
+    private final Site site;
+    private final MissedBrokers missed;
+    private final OffsetRules offsets;
 
-    /** The brokers that have a claim, by their names in the table. */
-    private final Map<String, Broker> claimed;
-
-    private final Predicate<Broker> isForcedToObserve;
-    private final Predicate<String> isForgotten;
-    private final Set<String> neighbours;
-    private final LagView reports;
-    private final BrokerNames names;
-
-    /** @param neighbours the brokers that the plug-in has found in its RocketMQ clusters, by the names that clients see */
-    ChangeRules(
-            List<Broker> claimed,
-            Predicate<Broker> isForcedToObserve,
-            Predicate<String> isForgotten,
-            Set<String> neighbours,
-            LagView reports,
-            BrokerNames names) {
-        this.claimed = claimed.stream()
-                .collect(toMap(broker -> broker.defaultBroker() ? "" : broker.broker(), Function.identity()));
-        this.isForcedToObserve = isForcedToObserve;
-        this.isForgotten = isForgotten;
-        this.neighbours = neighbours;
-        this.reports = reports;
-        this.names = names;
+    ChangeRules(OperatorChange change, Past past, Site site) {
+        this.change = change;
+        this.site = site;
+        this.missed = new MissedBrokers(change, past, site);
+        this.offsets = new OffsetRules(change, past, site);
     }
 
-    /** Returns the brokers that have a claim, by their names in the table. */
-    Set<String> claimedBrokers() {
-        return claimed.keySet();
+    Optional<ChangeObjection> objection(TableFacts table) {
+        return missed.objection(table)
+                .or(this::observing)
+                .or(this::absent)
+                .or(() -> invalid(table))
+                .or(this::inexact);
     }
 
-    /** @param committers finds a connected client that commits to any of some rows */
-    Optional<ChangeObjection> objection(
-            OperatorChange change, TableFacts table, Function<Set<String>, Optional<Committers.Running>> committers) {
-        return observing(change)
-                .or(() -> absent(change))
-                .or(() -> lacking(change, table))
-                .or(() -> overwritten(change, committers));
+    /** Whether the table can have an objection that an empty table would not. */
+    boolean needsTable() {
+        return missed.applies() || change.undoes() > 0;
     }
 
-    private Optional<ChangeObjection> observing(OperatorChange change) {
-        List<String> observers = claimedBrokers(change, (broker, target) -> broker.observing());
+    /**
+     * Returns the topics whose facts the decision lacks, by the broker to ask.
+     *
+     * @param doubt an objection that a newer report may remove
+     */
+    Map<String, Set<String>> questions(Optional<ChangeObjection> doubt) {
+        Map<String, Set<String>> questions = new HashMap<>();
+        BiConsumer<String, String> ask = (broker, topic) -> {
+            if (site.takesQuestions(broker)
+                    && (doubt.isPresent() || site.facts(broker, topic).isEmpty())) {
+                questions.computeIfAbsent(broker, first -> new HashSet<>()).add(topic);
+            }
+        };
+        missed.forEachQuestion(ask);
+        BitSet doubted = doubt.map(ChangeObjection::lacking).orElse(new BitSet());
+        for (int i = 0; i < change.targets().size(); i++) {
+            Target target = change.targets().get(i);
+            boolean isFirstOfBroker = doubt.isPresent() && !questions.containsKey(target.broker());
+            if (site.claimed.containsKey(target.broker())
+                    && (doubted.get(i) || isFirstOfBroker || offsets.needsFacts(target))) {
+                ask.accept(target.broker(), target.topic());
+            }
+        }
+        return questions;
+    }
+
+    private Optional<ChangeObjection> observing() {
+        List<String> observers = claimedBrokers((broker, target) -> broker.observing());
         return observers.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ChangeObjection(() -> whyObserving(change, observers), false));
+                : Optional.of(new ChangeObjection(() -> whyObserving(observers), false));
     }
 
-    private String whyObserving(OperatorChange change, List<String> observers) {
-        List<String> forced = claimedBrokers(change, (broker, target) -> isForcedToObserve.test(broker));
-        List<String> gone = claimedBrokers(change, (broker, target) -> broker.observing() && !broker.attached());
+    private String whyObserving(List<String> observers) {
+        List<String> forced = claimedBrokers((broker, target) -> site.isForcedToObserve.test(broker));
+        List<String> gone = claimedBrokers((broker, target) -> broker.observing() && !broker.attached());
         String reason;
         if (!forced.isEmpty()) {
             reason = "the plug-in of " + Words.some(forced)
@@ -107,9 +116,9 @@ final class ChangeRules {
      * Nothing orders a change that waits for a master and the changes made at that master meanwhile. A slave that acts as master can
      * serve a reset, but the returning master would bring deleted offsets back.
      */
-    private Optional<ChangeObjection> absent(OperatorChange change) {
+    private Optional<ChangeObjection> absent() {
         List<String> absent =
-                claimedBrokers(change, (broker, target) -> isSilent(broker) || (broker.acting() && target.removes()));
+                claimedBrokers((broker, target) -> Site.isSilent(broker) || (broker.acting() && target.removes()));
         if (absent.isEmpty() || change.queueIfAbsent()) {
             return Optional.empty();
         }
@@ -121,14 +130,10 @@ final class ChangeRules {
                 true));
     }
 
-    private static boolean isSilent(Broker broker) {
-        return !broker.attached() || broker.lastWriteAgeMillis() >= SILENT_MILLIS;
-    }
-
-    private List<String> claimedBrokers(OperatorChange change, BiPredicate<Broker, Target> chosen) {
+    private List<String> claimedBrokers(BiPredicate<Broker, Target> chosen) {
         return change.targets().stream()
                 .flatMap(
-                        target -> Optional.ofNullable(claimed.get(target.broker()))
+                        target -> Optional.ofNullable(site.claimed.get(target.broker()))
                                 .filter(broker -> chosen.test(broker, target))
                                 .stream())
                 .map(Broker::broker)
@@ -141,78 +146,77 @@ final class ChangeRules {
      * A group keeps its positions in queues that its topic has lost. They must not block a change of the whole group, so such a
      * position counts only if the operator asks to create it, or if the change has no other.
      */
-    private Optional<ChangeObjection> lacking(OperatorChange change, TableFacts table) {
+    private Optional<ChangeObjection> invalid(TableFacts table) {
         List<Target> targets = change.targets();
-        BitSet lacking = new BitSet();
-        BitSet mistaken = new BitSet();
+        BitSet invalid = new BitSet();
+        BitSet leftOver = new BitSet();
         for (int i = 0; i < targets.size(); i++) {
             Target target = targets.get(i);
-            if (lack(change, target, table).isPresent()) {
-                lacking.set(i);
-                mistaken.set(i, change.kind() != ChangeKind.UNDO && !table.has(target.key()));
+            if (lostQueue(target).isPresent() && (change.kind() == ChangeKind.UNDO || table.has(target.key()))) {
+                leftOver.set(i);
+            } else {
+                invalid.set(i, fault(target, table).isPresent());
             }
         }
         // An import comes in batches, and one batch says nothing about the others.
-        boolean lacksAll = lacking.cardinality() == targets.size() && change.kind() != ChangeKind.IMPORT;
-        BitSet counted = lacksAll ? lacking : mistaken;
-        return counted.stream()
+        if (leftOver.cardinality() == targets.size() && change.kind() != ChangeKind.IMPORT) {
+            invalid.or(leftOver);
+        }
+        return invalid.stream()
                 .boxed()
                 .findFirst()
-                .flatMap(first -> lack(change, targets.get(first), table))
-                .map(reason -> new ChangeObjection(reason, true, counted));
+                .flatMap(first -> fault(targets.get(first), table))
+                .map(reason -> new ChangeObjection(
+                        reason,
+                        site.claimed.containsKey(
+                                targets.get(invalid.nextSetBit(0)).broker()),
+                        invalid));
     }
 
-    /** Returns the description of what the site lacks for a target. */
-    private Optional<Supplier<String>> lack(OperatorChange change, Target target, TableFacts table) {
-        if (target.removes()) {
+    /** Returns why a target is invalid. */
+    private Optional<Supplier<String>> fault(Target target, TableFacts table) {
+        return missingBroker(target, table)
+                .or(() -> missingGroup(target))
+                .or(() -> lostQueue(target))
+                .or(() -> offsets.fault(target, table));
+    }
+
+    private Optional<Supplier<String>> missingBroker(Target target, TableFacts table) {
+        if (target.removes() || site.claimed.containsKey(target.broker()) || change.queueIfAbsent()) {
             return Optional.empty();
+        } else if (site.isForgotten.test(target.broker())) {
+            return Optional.of(() -> withoutPlugin(target, " no longer has the plug-in") + ". "
+                    + ifGone(site.names.told(target.broker())));
         }
-        Broker broker = claimed.get(target.broker());
-        if (broker != null) {
-            return reports.catalog(target.broker(), isSilent(broker))
-                    .flatMap(catalog -> lackAtBroker(change, target, catalog));
-        }
-        // An import may precede the plug-in's return. A clone lists no positions, so one forgotten broker would block
-        // it on all.
-        boolean isExempt = change.kind() == ChangeKind.IMPORT || change.kind() == ChangeKind.CLONE;
-        if (isForgotten.test(target.broker()) && !isExempt && !change.queueIfAbsent()) {
-            return Optional.of(() -> withoutPlugin(target, " no longer has the plug-in"));
-        }
-        boolean mayBeAny = claimed.isEmpty() || change.queueIfAbsent() || !change.namesPositions();
-        return mayBeAny || isKnown(change, target, table)
+        return site.claimed.isEmpty() || !change.namesPositions() || hasDirectClients(target, table)
                 ? Optional.empty()
                 : Optional.of(() -> unknownBroker(target, table));
     }
 
-    /**
-     * Whether a broker without the plug-in is a place for a target. Only direct clients read such a position, so their group must have been
-     * there. An import may precede the plug-in on a broker of the site.
-     */
-    private boolean isKnown(OperatorChange change, Target target, TableFacts table) {
-        if (change.kind() == ChangeKind.IMPORT && neighbours.contains(names.told(target.broker()))) {
-            return true;
-        }
+    /** Only direct clients read a position on a broker without the plug-in, so their group must have been there. */
+    private boolean hasDirectClients(Target target, TableFacts table) {
         String row = target.key().row();
         Set<String> brokers = table.brokersLike(row);
         return brokers.contains(target.broker())
-                || (table.hasGroupOnBrokerOf(row) && brokers.stream().noneMatch(claimed::containsKey));
+                || (table.hasGroupOnBrokerOf(row) && brokers.stream().noneMatch(site.claimed::containsKey));
     }
 
     private String withoutPlugin(Target target, String state) {
-        return names.told(target.broker()) + state
+        return site.names.told(target.broker()) + state
                 + ", so its consumers would not get the change. Use mqadmin on that broker. If group "
                 + RowKey.group(target.key().row()) + " is going to commit directly to Tidemark, " + QUEUE_IT;
     }
 
     private String unknownBroker(Target target, TableFacts table) {
         String row = target.key().row();
-        String name = names.told(target.broker());
-        if (neighbours.contains(name)) {
+        String name = site.names.told(target.broker());
+        if (site.neighbours.contains(name)) {
             return withoutPlugin(target, " has no plug-in");
         }
-        List<String> actual = table.brokersLike(row).stream().map(names::told).toList();
+        List<String> actual =
+                table.brokersLike(row).stream().map(site.names::told).toList();
         List<String> known =
-                claimed.values().stream().map(Broker::broker).sorted().toList();
+                site.claimed.values().stream().map(Broker::broker).sorted().toList();
         return (target.broker().isEmpty() ? "the default broker, " + name + "," : "the broker " + name)
                 + " is unknown to this site's attached brokers, so no consumer would get the change. "
                 + (actual.isEmpty()
@@ -223,21 +227,31 @@ final class ChangeRules {
                 + QUEUE_IT;
     }
 
-    private Optional<Supplier<String>> lackAtBroker(OperatorChange change, Target target, BrokerCatalog catalog) {
-        String row = target.key().row();
-        String broker = names.told(target.broker());
-        String group = RowKey.group(row);
-        Set<String> groups = catalog.groups();
-        if (groups != null && !groups.contains(group)) {
-            return Optional.of(() -> broker + " has no group " + group + ", and does not create groups by itself."
-                    + suggestion(group, groups)
-                    + " Correct the name, or create the group with 'mqadmin updateSubGroup' first");
-        }
+    /** An undo cannot have a mistyped name, and may restore the offsets of a deleted group before its consumers create it again. */
+    private Optional<Supplier<String>> missingGroup(Target target) {
+        return site.catalog(target.broker())
+                .filter(any -> !target.removes() && change.kind() != ChangeKind.UNDO)
+                .map(BrokerCatalog::groups)
+                .filter(groups -> !groups.contains(target.group()))
+                .map(groups -> () -> site.names.told(target.broker()) + " has no group " + target.group() + "."
+                        + suggestion(target.group(), groups)
+                        + " Correct the name, or first create the group: mqadmin updateSubGroup -b "
+                        + ShellWord.quoted(requireNonNull(site.claimed.get(target.broker()))
+                                .owner()) + " -g " + ShellWord.quoted(target.group()));
+    }
+
+    private Optional<Supplier<String>> lostQueue(Target target) {
         // RocketMQ creates a group's retry topics when it needs them.
-        if (change.kind() == ChangeKind.CLONE || RowKey.isOfDerivedTopic(row)) {
-            return Optional.empty();
-        }
-        String topic = RowKey.topic(row);
+        return target.removes()
+                        || change.kind() == ChangeKind.CLONE
+                        || RowKey.isOfRetries(target.key().row())
+                ? Optional.empty()
+                : site.catalog(target.broker()).flatMap(catalog -> lostQueue(target, catalog));
+    }
+
+    private Optional<Supplier<String>> lostQueue(Target target, BrokerCatalog catalog) {
+        String broker = site.names.told(target.broker());
+        String topic = target.topic();
         long queues = catalog.queues().getOrDefault(topic, 0L);
         if (queues == 0) {
             return Optional.of(() -> broker + " has no topic " + topic + "."
@@ -257,41 +271,29 @@ final class ChangeRules {
                 .orElse("");
     }
 
-    /** A set or an import that reaches no broker with the plug-in is an ordinary commit. */
-    private Optional<ChangeObjection> overwritten(
-            OperatorChange change, Function<Set<String>, Optional<Committers.Running>> committers) {
-        Predicate<Target> isClaimed = target -> claimed.containsKey(target.broker());
-        if (!change.isCommit() || change.targets().stream().anyMatch(isClaimed)) {
-            return Optional.empty();
-        }
-        return committers
-                .apply(change.targets().stream()
-                        .map(target -> target.key().row())
-                        .collect(toSet()))
-                .map(running -> new ChangeObjection(
-                        () -> "a client at " + running.address() + " commits the offsets of group "
-                                + RowKey.group(running.row())
-                                + " in " + RowKey.topic(running.row()) + ", and would overwrite the change."
-                                + " Stop the group's consumers first, or " + resetInstead(change, running.row()),
-                        true));
+    /** A pull consumer's commit from before a reset has the same bytes as one from after it, so no rule in the broker can tell them apart. */
+    private Optional<ChangeObjection> inexact() {
+        return change.targets().stream()
+                .filter(target -> !target.removes() && !change.terms().riskSkipsOrRepeats())
+                .flatMap(target -> site
+                        .catalog(target.broker())
+                        .filter(any -> !site.isSilent(target.broker()))
+                        .map(catalog -> catalog.inexact().get(target.group()))
+                        .map(kind -> new ChangeObjection(() -> whyInexact(target, kind), true))
+                        .stream())
+                .findFirst();
     }
 
-    private String resetInstead(OperatorChange change, String row) {
-        if (change.kind() == ChangeKind.IMPORT) {
-            return "import with --reset and then restart them";
-        }
-        List<Target> ofRow = change.targets().stream()
-                .filter(target -> target.key().row().equals(row))
-                .toList();
-        long offset = ofRow.get(0).offset();
-        List<String> queueIds = ofRow.stream()
-                .filter(target -> target.offset() == offset)
-                .map(target -> Integer.toString(target.key().queueId()))
-                .toList();
-        String broker = RowKey.broker(row);
-        return "run this and then restart them: tidemark offsets reset --group " + ShellWord.quoted(RowKey.group(row))
-                + " --topic " + ShellWord.quoted(RowKey.topic(row))
-                + " --queue " + String.join(",", queueIds) + " --to-offset " + offset
-                + (broker.isEmpty() ? "" : " --broker " + ShellWord.quoted(broker)) + " --execute";
+    private String whyInexact(Target target, long kind) {
+        String connected =
+                " consumers of group " + target.group() + " are connected to " + site.names.told(target.broker());
+        return (kind == BrokerCatalog.BROADCASTING
+                        ? "broadcasting" + connected
+                                + ". Each keeps its own offsets, so the change may move none or only one of them."
+                                + " Stop them, and change their local offset files."
+                        : "pull or lite pull" + connected
+                                + ". They commit late, so they could skip a replay, or get it twice."
+                                + " Stop them, make the change, and start them again.")
+                + " To change the running group anyway, add --risk-skips-or-repeats (in Java, call riskSkipsOrRepeats())";
     }
 }

@@ -4,6 +4,7 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AuthorHeader;
+import io.tidemark.core.protocol.ChangeTerms;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.table.ChangeKind;
 import io.tidemark.table.OffsetView;
@@ -12,9 +13,9 @@ import java.util.List;
 /**
  * What an operator's request would do to the table.
  *
- * @param queueIfAbsent whether the change may wait for a broker that is not attached
+ * @param undoes the revision that the change undoes, or 0
  */
-public record OperatorChange(ChangeKind kind, boolean queueIfAbsent, List<Target> targets) {
+public record OperatorChange(ChangeKind kind, ChangeTerms terms, long undoes, List<Target> targets) {
 
     /** A position with its new offset, which is {@link OffsetView#NONE} if the change removes the position. */
     public record Target(PositionKey key, long offset) {
@@ -32,19 +33,32 @@ public record OperatorChange(ChangeKind kind, boolean queueIfAbsent, List<Target
         String broker() {
             return RowKey.broker(key.row());
         }
+
+        String topic() {
+            return RowKey.topic(key.row());
+        }
+
+        String group() {
+            return RowKey.group(key.row());
+        }
     }
 
     public static OperatorChange of(ChangeKind kind, RemotingCommand request, List<Target> targets) {
-        return new OperatorChange(kind, AuthorHeader.from(request.extFields()).queueIfAbsent(), targets);
+        AuthorHeader header = AuthorHeader.from(request.extFields());
+        return new OperatorChange(kind, header.terms(), kind == ChangeKind.UNDO ? header.undoes() : 0, targets);
+    }
+
+    boolean queueIfAbsent() {
+        return terms.queueIfAbsent();
     }
 
     /** Whether the operator has chosen each position. An undo or a clone takes its positions from the table. */
     boolean namesPositions() {
-        return kind == ChangeKind.RESET || isCommit();
+        return kind == ChangeKind.RESET || kind == ChangeKind.SET || kind == ChangeKind.IMPORT;
     }
 
-    /** Whether the change holds no position unless it reaches a broker with the plug-in. */
-    boolean isCommit() {
-        return kind == ChangeKind.SET || kind == ChangeKind.IMPORT;
+    /** Whether the change takes whole rows from the table, so that it has nothing to do on a broker without those rows. */
+    boolean isOfRows() {
+        return kind == ChangeKind.DELETE || kind == ChangeKind.CLONE;
     }
 }

@@ -2,7 +2,7 @@ package io.tidemark.server.lag;
 
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.BrokerCatalog;
-import io.tidemark.core.protocol.lag.QueueDetails;
+import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.table.OffsetRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,13 +40,22 @@ public final class LagView {
         return reports.isEmpty();
     }
 
-    /** Returns the topics and groups of a broker, by its name in the table, if its latest report lists them and is fresh or may be old. */
+    /** Returns the catalog of a broker, by its name in the table, if its latest report has one and is fresh or may be old. */
     public Optional<BrokerCatalog> catalog(String broker, boolean mayBeOld) {
+        return latest(broker, mayBeOld).flatMap(Report::catalog);
+    }
+
+    /** Returns a topic's queues in the same report, which has only the topics in which a group has a position. */
+    public List<QueueReportBody.Queue> queues(String broker, String topic, boolean mayBeOld) {
+        return latest(broker, mayBeOld)
+                .map(report -> report.body().topics().get(topic))
+                .orElse(List.of());
+    }
+
+    private Optional<Report> latest(String broker, boolean mayBeOld) {
         return Optional.ofNullable(reports.get(broker))
                 .filter(report -> mayBeOld || !report.isSilent())
-                .map(BrokerReport::latest)
-                .map(report -> report.body().details())
-                .map(QueueDetails::catalog);
+                .map(BrokerReport::latest);
     }
 
     /** Joins a row of the table with its broker's report. */

@@ -46,9 +46,6 @@ public final class NodeLag implements AutoCloseable {
 
     private static final long READ_TIMEOUT_SECONDS = 5;
 
-    /** A broker checks its topics and groups twice a second, and reports at once if they have changed. */
-    private static final long EARLY_REPORT_MILLIS = 1_500;
-
     private final OffsetStore store;
     private final MeteredGroups metered;
     private final LongSupplier wallMillis;
@@ -59,6 +56,7 @@ public final class NodeLag implements AutoCloseable {
     private final Redeliveries redeliveries = new Redeliveries();
     private final GroupActivity activity = new GroupActivity(redeliveries);
     private final ScheduledExecutorService thread = Threads.scheduler("tidemark-lag");
+    private final Inquiries inquiries;
     private final ReportInbox inbox;
     private volatile LagSample latest = LagSample.NONE;
 
@@ -83,12 +81,14 @@ public final class NodeLag implements AutoCloseable {
         this.nanoClock = nanoClock;
         this.startMillis = wallMillis.getAsLong();
         this.nextScanNanos = nanoClock.getAsLong();
-        this.inbox = new ReportInbox(store, reports, nanoClock);
+        this.inquiries = new Inquiries(nanoClock);
+        this.inbox = new ReportInbox(store, reports, inquiries, nanoClock);
     }
 
     /** Starts sampling, and exchanging reports with the other members. Call once, when the store is open. */
     public void start(PeerMessages peers) {
         inbox.start(peers);
+        inquiries.start(peers);
         redeliveries.start(peers);
         var unused = thread.scheduleAtFixedRate(
                 this::sample, RecentLag.STEP_MILLIS, RecentLag.STEP_MILLIS, TimeUnit.MILLISECONDS);
@@ -115,9 +115,8 @@ public final class NodeLag implements AutoCloseable {
         return new LagView(reports.current(store.claims(), nowNanos), activity, wallMillis.getAsLong(), nowNanos);
     }
 
-    /** Runs a short task once each broker has had the time to report a change of its topics or groups. */
-    public void afterEarlyReports(Runnable task) {
-        var unused = thread.schedule(task, EARLY_REPORT_MILLIS, TimeUnit.MILLISECONDS);
+    public Inquiries inquiries() {
+        return inquiries;
     }
 
     /** Returns a time after which no position without a moved time has moved, in milliseconds since the epoch. */
@@ -167,6 +166,7 @@ public final class NodeLag implements AutoCloseable {
         try {
             long startNanos = nanoClock.getAsLong();
             reports.expire(store.claims(), startNanos);
+            inquiries.expire();
             inbox.writeLog();
             LagView view = view();
             if (view.isEmpty()) {

@@ -1,9 +1,11 @@
 package io.tidemark.server.lag;
 
 import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.lag.BrokerCatalog;
 import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueTurns;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -37,6 +39,10 @@ record Report(long token, long sequence, long receivedNanos, QueueReportBody bod
             entries += turns == null ? 0 : turns.rows().size() + turns.workers().size();
         }
         return new Report(token, sequence, receivedNanos, body, BODY_BYTES + encoded.length + ENTRY_BYTES * entries);
+    }
+
+    Optional<BrokerCatalog> catalog() {
+        return Optional.ofNullable(body.details()).map(QueueDetails::catalog);
     }
 
     long ageMillis(long nowNanos) {

@@ -2,6 +2,7 @@ package io.tidemark.server.lag;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.tidemark.core.protocol.lag.BrokerCatalog;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.OffsetStore;
@@ -14,6 +15,7 @@ import io.tidemark.table.Claim;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -45,6 +47,7 @@ final class ReportInbox implements AutoCloseable {
 
     private final OffsetStore store;
     private final Reports reports;
+    private final Inquiries inquiries;
     private final LongSupplier nanoClock;
     private final ExecutorService thread = Threads.pool("tidemark-reports", 1);
     private final Semaphore waitingBytes = new Semaphore(WAITING_BYTES_MAX);
@@ -62,9 +65,10 @@ final class ReportInbox implements AutoCloseable {
         }
     }
 
-    ReportInbox(OffsetStore store, Reports reports, LongSupplier nanoClock) {
+    ReportInbox(OffsetStore store, Reports reports, Inquiries inquiries, LongSupplier nanoClock) {
         this.store = store;
         this.reports = reports;
+        this.inquiries = inquiries;
         this.nanoClock = nanoClock;
     }
 
@@ -144,6 +148,9 @@ final class ReportInbox implements AutoCloseable {
             Report decoded = Report.of(report.token(), report.sequence(), receivedNanos, report.body());
             ifValid.run();
             if (reports.add(report.broker(), decoded)) {
+                inquiries.add(
+                        report.broker(),
+                        decoded.catalog().map(BrokerCatalog::asked).orElse(Map.of()));
                 report.outcome().complete(Optional.empty());
             } else {
                 drop(report, FailureKind.NO_SPACE, "the queue reports would exceed an eighth of the heap; raise -Xmx");

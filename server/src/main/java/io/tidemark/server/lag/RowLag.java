@@ -168,10 +168,9 @@ public final class RowLag {
                 && RowKey.isOfDerivedTopic(key);
     }
 
-    /** Whether this is one of the group's own retry topics. The first form of POP's joins the group and the topic with '_'. */
+    /** Whether this is one of the group's own retry topics. */
     boolean isRetries() {
-        return key.startsWith(RETRY_PREFIX)
-                && (RowKey.isOfDerivedTopic(key) || key.startsWith(RETRY_PREFIX + RowKey.group(key) + '_'));
+        return key.startsWith(RETRY_PREFIX) && RowKey.isOfRetries(key);
     }
 
     /** Returns when the i-th position last moved, in milliseconds since the epoch; 0 if that is unknown. */

@@ -183,11 +183,6 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     }
 
     @Override
-    public void whenClosed(Runnable action) {
-        ChannelFuture unused = channel.closeFuture().addListener(closed -> action.run());
-    }
-
-    @Override
     public void watch(RequestExchange exchange, Supplier<Watch> start) {
         watches.start(exchange, start);
     }

@@ -10,11 +10,6 @@ public interface ResponseSink {
     /** Accepts an exchange whose response is ready. Called once per exchange, on any thread. */
     void completed(RequestExchange exchange);
 
-    /** Runs an action when the connection has closed. Called on the thread that routes its requests, which also runs the action. */
-    default void whenClosed(Runnable action) {
-        action.run();
-    }
-
     /**
      * Starts the watch of an exchange, or rejects the exchange. A connection limits its watches, and cancels them when it
      * closes. Called on the thread that routes the request.

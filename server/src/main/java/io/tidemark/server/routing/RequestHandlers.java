@@ -6,7 +6,6 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.guard.ChangeGuard;
-import io.tidemark.server.guard.Committers;
 import io.tidemark.server.handler.admin.AdminRequestHandler;
 import io.tidemark.server.handler.admin.ForgetBrokerHandler;
 import io.tidemark.server.handler.admin.FormatLevelsHandler;
@@ -74,13 +73,13 @@ public final class RequestHandlers {
             AccessControl access,
             Runnable backedUp) {
         Map<Integer, RequestHandler> handlers = new HashMap<>();
-        Committers committers = new Committers();
-        ChangeGuard guard = new ChangeGuard(brokers, members, store::isForgotten, lag, scans, committers);
-        handlers.putAll(commitsAndReads(store, brokers, scans, guard, committers));
+
+        ChangeGuard guard = new ChangeGuard(store, brokers, members, lag, scans);
+        handlers.putAll(commitsAndReads(store, brokers, scans, guard));
         handlers.put(RequestCode.READ_SNAPSHOT, new ReadSnapshotHandler(store, backedUp));
         handlers.putAll(changes(store, brokers, scans, guard));
         handlers.putAll(history(store, brokers, scans, access));
-        handlers.putAll(guardedCommits(store, brokers, committers));
+        handlers.putAll(guardedCommits(store, brokers));
         handlers.putAll(brokerPlugin(store, brokers, members, scans, lag));
         handlers.putAll(verdicts(new VerdictHandlers(store, brokers, members, scans, access)));
         handlers.putAll(lag(lag, brokers, scans));
@@ -91,12 +90,12 @@ public final class RequestHandlers {
     }
 
     private static Map<Integer, RequestHandler> commitsAndReads(
-            OffsetStore store, BrokerNames brokers, TableScans scans, ChangeGuard guard, Committers committers) {
+            OffsetStore store, BrokerNames brokers, TableScans scans, ChangeGuard guard) {
         return Map.ofEntries(
                 entry(RequestCode.QUERY_CONSUMER_OFFSET, new QueryConsumerOffsetHandler(store, brokers)),
-                entry(RequestCode.UPDATE_CONSUMER_OFFSET, new UpdateConsumerOffsetHandler(store, brokers, committers)),
+                entry(RequestCode.UPDATE_CONSUMER_OFFSET, new UpdateConsumerOffsetHandler(store, brokers)),
                 entry(RequestCode.GET_ALL_CONSUMER_OFFSET, new GetAllConsumerOffsetHandler(scans)),
-                entry(RequestCode.COMMIT_OFFSETS, new CommitOffsetsHandler(store, brokers, guard, committers)),
+                entry(RequestCode.COMMIT_OFFSETS, new CommitOffsetsHandler(store, brokers, guard)),
                 entry(RequestCode.QUERY_OFFSETS, new QueryOffsetsHandler(store, brokers)),
                 entry(RequestCode.LIST_GROUPS, new ListGroupsHandler(scans)),
                 entry(RequestCode.DESCRIBE_GROUP, new DescribeGroupHandler(scans)),
@@ -143,11 +142,10 @@ public final class RequestHandlers {
     }
 
     /** Returns the handlers for conditional commits and groups' claims. */
-    private static Map<Integer, RequestHandler> guardedCommits(
-            OffsetStore store, BrokerNames brokers, Committers committers) {
+    private static Map<Integer, RequestHandler> guardedCommits(OffsetStore store, BrokerNames brokers) {
         GroupClaimHandlers claims = new GroupClaimHandlers(store);
         return Map.ofEntries(
-                entry(RequestCode.COMMIT_IF, new ConditionalCommitHandler(store, brokers, committers)),
+                entry(RequestCode.COMMIT_IF, new ConditionalCommitHandler(store, brokers)),
                 entry(RequestCode.DESCRIBE_GROUP_CLAIM, claims::describe),
                 entry(RequestCode.CLAIM_GROUP, claims::claim),
                 entry(RequestCode.RELEASE_GROUP_CLAIM, claims::release));
@@ -156,7 +154,7 @@ public final class RequestHandlers {
     private static Map<Integer, RequestHandler> brokerPlugin(
             OffsetStore store, BrokerNames brokers, BrokerMembers members, TableScans scans, NodeLag lag) {
         ClaimHandlers claims = new ClaimHandlers(store, brokers, members, lag.redeliveries());
-        BrokerWriteHandlers writes = new BrokerWriteHandlers(store, brokers);
+        BrokerWriteHandlers writes = new BrokerWriteHandlers(store, brokers, lag.inquiries());
         return Map.ofEntries(
                 entry(RequestCode.DESCRIBE_CLAIM, claims::describe),
                 entry(RequestCode.CLAIM_BROKER, claims::claim),

@@ -161,7 +161,8 @@ class BackupAndRecoveryTest {
         assertThat(run(1, "restore", backup.toString(), "--config", settings, "--replace", "--execute"))
                 .contains("runs at", "offsets import");
         cluster.killAll();
-        assertThat(run("restore", backup.toString(), "--config", settings)).contains("will be rejected", "--replace");
+        assertThat(run(1, "restore", backup.toString(), "--config", settings))
+                .contains("Nothing was changed", "--replace");
         assertThat(run(1, "restore", backup.toString(), "--config", settings, "--execute"))
                 .contains("Nothing was changed", "--replace");
         assertThat(run("restore", backup.toString(), "--config", settings, "--replace", "--execute"))

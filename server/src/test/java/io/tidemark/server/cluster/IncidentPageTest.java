@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.BookmarkRequestHeader;
+import io.tidemark.core.protocol.ChangeTerms;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
@@ -79,7 +80,7 @@ class IncidentPageTest {
                     new BookmarkRequestHeader("release", "billing", "").toFields(),
                     new byte[0]);
             // The test's broker only reports and never writes, so a change must be allowed to wait for it.
-            ExtFields author = new AuthorHeader(REASON, 1, false, 0, true).addTo(ExtFields.EMPTY);
+            ExtFields author = new AuthorHeader(REASON, 1, false, 0, ChangeTerms.NONE.queued()).addTo(ExtFields.EMPTY);
             long reset = call(client, RequestCode.RESET_OFFSETS, author, position("billing", 1_000));
             browser.show(URI.create(page + "#group=billing"));
 

@@ -5,7 +5,6 @@ import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.protocol.CommitOffsetsBody;
-import io.tidemark.core.protocol.ConditionalCommitBody;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -54,7 +53,7 @@ class ChangeGuardTest {
     }
 
     private void report(Map<String, Long> queues, @Nullable Set<String> groups) throws Exception {
-        BrokerCatalog catalog = new BrokerCatalog(queues, groups);
+        BrokerCatalog catalog = new BrokerCatalog(queues, groups, Map.of(), null);
         QueueDetails details = new QueueDetails(
                 false, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), null, Map.of(), catalog);
         succeeded(master.call(
@@ -139,15 +138,6 @@ class ChangeGuardTest {
     }
 
     @Test
-    void aForgottenBrokerBlocksNoImportAndNoResetOfAGroupThatIsOnOtherBrokersToo() throws Exception {
-        forgetMaster();
-        succeeded(new BrokerSession(served, "broker-c").claimed().write("t@g 0=5"));
-
-        assertApplied("RESET_OFFSETS", "", "broker-b/t/g/0 broker-c/t/g/0");
-        assertApplied("COMMIT_OFFSETS", "byOperator=true kind=import", "broker-b/t/g/5");
-    }
-
-    @Test
     void forgettingABrokerWithItsPositionsCanBeUndone() throws Exception {
         forgetMaster();
         assertApplied("DELETE_OFFSETS", "consumerGroup=g bname=broker-b", "");
@@ -172,7 +162,7 @@ class ChangeGuardTest {
     }
 
     @Test
-    void aStockBrokerOfTheSiteTakesOnlyAnImportOfAGroupWithoutDirectClients() throws Exception {
+    void aStockBrokerOfTheSiteTakesAGroupWithoutDirectClientsOnlyOnRequest() throws Exception {
         byte[] report = new MemberReports()
                 .masterBeside(master.currentClaim().token(), "broker-x")
                 .encode();
@@ -180,7 +170,9 @@ class ChangeGuardTest {
 
         assertThat(rejection("COMMIT_OFFSETS", "byOperator=true", "broker-x/t/g/0"))
                 .contains("broker-x has no plug-in", "mqadmin");
-        assertApplied("COMMIT_OFFSETS", "byOperator=true kind=import", "broker-x/t/g/0");
+        assertThat(rejection("COMMIT_OFFSETS", "byOperator=true kind=import", "broker-x/t/g/0"))
+                .contains("--queue-if-absent");
+        assertApplied("COMMIT_OFFSETS", "byOperator=true kind=import queueIfAbsent=true", "broker-x/t/g/0");
     }
 
     @Test
@@ -193,7 +185,7 @@ class ChangeGuardTest {
     }
 
     @Test
-    void aGroupMustExistOnABrokerThatDoesNotCreateGroups() throws Exception {
+    void aGroupMustExistOnItsBroker() throws Exception {
         report(Map.of("t", 2L), Set.of("g", "canary"));
 
         assertThat(rejection("CLONE_GROUP", "srcGroup=g destGroup=canry allBrokers=true", ""))
@@ -248,37 +240,6 @@ class ChangeGuardTest {
         assertApplied("RESET_OFFSETS", "", "broker-b/t/g/0");
         assertThat(rejection("DELETE_OFFSETS", "consumerGroup=g bname=broker-b", ""))
                 .contains("broker-b is not in contact");
-    }
-
-    @Test
-    void aSetIsRejectedWhileAnotherClientThatCommitsTheRowIsConnected() throws Exception {
-        BrokerSession consumer = new BrokerSession(served, "");
-        succeeded(send(consumer, "UPDATE_CONSUMER_OFFSET", "topic=jobs consumerGroup=d queueId=0 commitOffset=1", ""));
-
-        assertThat(rejection("COMMIT_OFFSETS", "byOperator=true", "/jobs/d/0"))
-                .contains("would overwrite", "offsets reset --group d --topic jobs --queue 0 --to-offset 9");
-        assertApplied("COMMIT_OFFSETS", "byOperator=true", "/other/d/0");
-        consumer.client.close();
-        assertApplied("COMMIT_OFFSETS", "byOperator=true", "/jobs/d/0");
-    }
-
-    @Test
-    void aConditionalCommitMakesAClientARunningConsumer() throws Exception {
-        CommitOffsetsBody commit =
-                CommitOffsetsBody.builder().add("", "jobs", "d", 0, 1).build();
-        byte[] body = ConditionalCommitBody.of(commit, new long[] {ConditionalCommitBody.ANY})
-                .encode();
-        succeeded(new BrokerSession(served, "").call(RequestCode.COMMIT_IF, ServedStore.parseFields(""), body));
-
-        assertThat(rejection("COMMIT_OFFSETS", "byOperator=true kind=import", "/jobs/d/0"))
-                .contains("import with --reset");
-    }
-
-    @Test
-    void aClientMaySetWhatItHasCommittedItself() throws Exception {
-        succeeded(send(operator, "COMMIT_OFFSETS", "", "/jobs/d/0"));
-
-        assertApplied("COMMIT_OFFSETS", "byOperator=true", "/jobs/d/1");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.tidemark.core.protocol.WriteBrokerRequestHeader;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
+import io.tidemark.server.lag.Inquiries;
 import io.tidemark.server.request.BatchBounds;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
@@ -38,6 +39,7 @@ public final class BrokerWriteHandlers {
 
     private final OffsetStore store;
     private final BrokerNames brokers;
+    private final Inquiries inquiries;
     private final WriteAdmission admission = new WriteAdmission(System::nanoTime);
 
     /** Decides whether the response to an applied write has {@link #CONFIRMED}. */
@@ -45,7 +47,8 @@ public final class BrokerWriteHandlers {
         boolean test(String broker, long revision);
     }
 
-    public BrokerWriteHandlers(OffsetStore store, BrokerNames brokers) {
+    public BrokerWriteHandlers(OffsetStore store, BrokerNames brokers, Inquiries inquiries) {
+        this.inquiries = inquiries;
         this.store = store;
         this.brokers = brokers;
     }
@@ -136,9 +139,15 @@ public final class BrokerWriteHandlers {
                     new WriteResponder(
                             exchange,
                             admitted.rejections().encode(),
-                            revision ->
-                                    fields(revision, pauseMillis, onFollower, confirmation.test(broker, revision))));
+                            revision -> withQuestions(
+                                    broker,
+                                    fields(revision, pauseMillis, onFollower, confirmation.test(broker, revision)))));
         }
+    }
+
+    private ExtFields withQuestions(String broker, ExtFields fields) {
+        String topics = inquiries.take(broker);
+        return topics.isEmpty() ? fields : fields.with(FieldName.REPORT_TOPICS, topics);
     }
 
     private static ExtFields fields(long revision, long pauseMillis, boolean onFollower, boolean isConfirmed) {

@@ -11,7 +11,6 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.TableChange;
-import io.tidemark.server.guard.Committers;
 import io.tidemark.server.request.BatchBounds;
 import io.tidemark.server.request.BatchRows;
 import io.tidemark.server.request.BrokerNames;
@@ -30,12 +29,10 @@ public final class ConditionalCommitHandler implements RequestHandler {
 
     private final OffsetStore store;
     private final BrokerNames brokers;
-    private final Committers committers;
 
-    public ConditionalCommitHandler(OffsetStore store, BrokerNames brokers, Committers committers) {
+    public ConditionalCommitHandler(OffsetStore store, BrokerNames brokers) {
         this.store = store;
         this.brokers = brokers;
-        this.committers = committers;
     }
 
     @Override
@@ -59,7 +56,6 @@ public final class ConditionalCommitHandler implements RequestHandler {
         if (exchange.rejectBeyondQuota(new OffsetCommit(positions))) {
             return;
         }
-        committers.add(exchange, positions);
         if (request.extFields().flag(FieldName.TAKE_OVER)) {
             if (fence != null
                     || conditional.stream()

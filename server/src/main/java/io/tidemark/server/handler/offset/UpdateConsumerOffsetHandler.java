@@ -7,7 +7,6 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.UpdateConsumerOffsetRequestHeader;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.raft.OffsetStore;
-import io.tidemark.server.guard.Committers;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
@@ -22,12 +21,10 @@ public final class UpdateConsumerOffsetHandler implements RequestHandler {
 
     private final OffsetStore store;
     private final BrokerNames brokers;
-    private final Committers committers;
 
-    public UpdateConsumerOffsetHandler(OffsetStore store, BrokerNames brokers, Committers committers) {
+    public UpdateConsumerOffsetHandler(OffsetStore store, BrokerNames brokers) {
         this.store = store;
         this.brokers = brokers;
-        this.committers = committers;
     }
 
     @Override
@@ -35,7 +32,6 @@ public final class UpdateConsumerOffsetHandler implements RequestHandler {
         UpdateConsumerOffsetRequestHeader header = UpdateConsumerOffsetRequestHeader.from(request.extFields());
         OffsetCommit commit = new OffsetCommit(List.of(position(header)));
         if (!exchange.rejectBeyondQuota(commit)) {
-            committers.add(exchange, commit.positions());
             store.commit(commit, CommitResponder.of(request, exchange));
         }
     }

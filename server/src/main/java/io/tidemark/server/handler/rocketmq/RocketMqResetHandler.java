@@ -5,6 +5,7 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AuthorHeader;
+import io.tidemark.core.protocol.ChangeTerms;
 import io.tidemark.core.protocol.ChangedResponseHeader;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ErrorKind;
@@ -75,7 +76,7 @@ public final class RocketMqResetHandler implements RequestHandler {
         Responder responder = new Responder(
                 exchange,
                 guard,
-                AuthorHeader.from(fields).queueIfAbsent(),
+                AuthorHeader.from(fields).terms(),
                 Authors.of(ChangeKind.RESET, request, exchange),
                 brokers.told(brokers.resolve(broker)),
                 scans.bodyBytesMax());
@@ -164,7 +165,7 @@ public final class RocketMqResetHandler implements RequestHandler {
     private record Responder(
             RequestExchange exchange,
             ChangeGuard guard,
-            boolean queueIfAbsent,
+            ChangeTerms terms,
             Author author,
             String broker,
             int bodyBytesMax) {
@@ -174,7 +175,7 @@ public final class RocketMqResetHandler implements RequestHandler {
                 // A response that is too large throws here, so that an applied reset is never reported as rejected.
                 byte[] body = body(positions);
                 guard.admit(
-                        new OperatorChange(ChangeKind.RESET, queueIfAbsent, Target.of(positions)),
+                        new OperatorChange(ChangeKind.RESET, terms, 0, Target.of(positions)),
                         exchange,
                         () -> reset(store, positions, body));
             }
