@@ -200,7 +200,8 @@ public final class GroupAdvice {
                         name(queue),
                         queue.offset(),
                         queue.consumers(),
-                        reset == null ? GroupLagBody.Reset.of(state, queue.client(), queue.clientAddress()) : reset));
+                        reset == null ? GroupLagBody.Reset.of(state, queue.client(), queue.clientAddress()) : reset,
+                        isOverdue(queue)));
             }
             if (state != null && state != ResetState.FOLLOWED) {
                 topics.add(queue.topic());
@@ -213,12 +214,24 @@ public final class GroupAdvice {
                     // Its queues are on another page.
                     if (state != null && !topics.contains(topic)) {
                         resets.add(new ResetAdvice.Queue(
-                                state, topic, -1, summary.consumers(), GroupLagBody.Reset.of(state, null, null)));
+                                state,
+                                topic,
+                                -1,
+                                summary.consumers(),
+                                GroupLagBody.Reset.of(state, null, null),
+                                false));
                     }
                 }
             });
         }
         steps.addAll(ResetAdvice.steps(summary.group(), resets));
+    }
+
+    /** A queue that was reset to its end has no waiting message, and so never stalls. It is idle a minute after the reset. */
+    private static boolean isOverdue(Position queue) {
+        Long own = queue.reset() == null ? null : queue.reset().consumerOffset();
+        return queue.status() == GroupStatus.STALLED
+                || (queue.status() == GroupStatus.IDLE && own != null && own != queue.offset());
     }
 
     /** A queue with a known cause is not stuck on a message, so a skip would only drop a healthy one. */

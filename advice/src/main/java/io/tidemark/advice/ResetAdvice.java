@@ -29,13 +29,15 @@ public final class ResetAdvice {
      * @param name the queue, as people read it
      * @param offset the group's offset; negative if it is unknown
      * @param consumers the number of the group's consumers on that broker; null if it is unknown
+     * @param isOverdue whether the queue has been stuck for longer than a healthy consumer needs to follow a reset
      */
     public record Queue(
             ResetState state,
             String name,
             long offset,
             @Nullable Long consumers,
-            GroupLagBody.Reset reset) {
+            GroupLagBody.Reset reset,
+            boolean isOverdue) {
         /** A plug-in of 0.8.0 reports only the state, and a reset can be newer than the broker's last report. */
         private ResetObservation seen() {
             ResetObservation reported = ResetObservation.ofToken(reset.observation());
@@ -152,35 +154,37 @@ public final class ResetAdvice {
         String own = offset(queues, queue -> queue.reset().consumerOffset())
                 .map(at -> ", " + at)
                 .orElse("");
+        boolean isOverdue = queues.stream().anyMatch(Queue::isOverdue);
+        String once = isOverdue ? ONCE : "";
+        String restart = isOverdue
+                ? " If it hangs in a message, or keeps failing one, restart the consumer, which then starts from "
+                        + target + "." + ONCE
+                : "";
         return switch (seen) {
             case NO_CONSUMER ->
                 queues.stream().allMatch(queue -> Objects.equals(queue.consumers(), 0L))
                         ? "no consumer is running, as of the broker's last report. The next consumer starts from "
                                 + target + "."
-                        : (names.isEmpty() ? "no consumer has" : who + " has not") + " continued from " + target + "."
-                                + ONCE;
+                        : (names.isEmpty() ? "no consumer has" : who + " has not") + " continued from " + target
+                                + (isOverdue ? "." : " yet.") + once;
             case NOT_SUBSCRIBED ->
                 "the group's running consumers do not read this topic. One that does will start from " + target + ".";
             case NOT_PULLING ->
                 who + " has not pulled since the reset, and still commits its old offset" + own
-                        + ". A consumer stops pulling while its cache is full. If it hangs in a message, or keeps failing one, restart"
-                        + " the consumer, which then starts from " + target + "." + ONCE;
+                        + ". A consumer stops pulling while its cache is full." + restart;
             case PAUSING ->
                 who + " was sent the reset, and has not continued from " + target
                         + " yet. On this broker, a reset makes a Java push consumer pause 10 s for each broker and topic."
-                        + ONCE;
-            case NOT_CONTINUED ->
-                who + " has not continued from " + target + ". If that lasts for two minutes, restart the consumer."
-                        + ONCE;
+                        + once;
+            case NOT_CONTINUED -> who + " has not continued from " + target + (isOverdue ? "." : " yet.") + restart;
             case CHOOSING ->
                 who + " chooses its own offsets, and has not pulled from " + target + ". Move it in the application.";
             case DRAINING ->
                 "a consumer has pulled from " + target
                         + ", but may still commit messages that it had fetched before. The wait ends within 20 s.";
             case UNMOVED ->
-                who + " has pulled from " + target
-                        + ", but has not committed the message there. If it still hangs in a message"
-                        + " from before the reset, restart the consumer." + ONCE;
+                who + " has pulled from " + target + ", but has not committed the message there"
+                        + (isOverdue ? "." : " yet.") + restart;
             case CONTINUED, CONTINUED_AFTER_LOAD, CONTINUED_WITH_CACHE -> who + " continued from " + target + ".";
             case SOUGHT ->
                 who + " pulled from " + target + ", and then chose its own offset" + own

@@ -16,7 +16,7 @@ class ResetAdviceTest {
     private static ResetAdvice.Queue queue(ResetObservation seen, long offset, long target, @Nullable Long from) {
         GroupLagBody.Reset reset =
                 new GroupLagBody.Reset(seen.state().token(), "app", "host:5", seen.token(), target, from, 80L);
-        return new ResetAdvice.Queue(seen.state(), "orders queue 0", offset, 1L, reset);
+        return new ResetAdvice.Queue(seen.state(), "orders queue 0", offset, 1L, reset, true);
     }
 
     private static String advice(ResetObservation seen) {
@@ -68,6 +68,17 @@ class ResetAdviceTest {
                         List.of(ResetObservation.CONTINUED_AFTER_LOAD, ResetObservation.SOUGHT, ResetObservation.UNSEEN)
                                 .contains(seen));
         assertThat(advice.contains("was followed")).isEqualTo(seen.state() == ResetState.FOLLOWED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void adviceToRestartOrToWaitNeedsAQueueThatIsStuck(ResetObservation seen) {
+        ResetAdvice.Queue stuck = queue(seen, 100, 100, null);
+        ResetAdvice.Queue healthy = new ResetAdvice.Queue(stuck.state(), stuck.name(), 100, 1L, stuck.reset(), false);
+
+        assertThat(ResetAdvice.steps("billing", List.of(healthy)))
+                .noneMatch(step -> step.text().contains("restart the consumer")
+                        || step.text().contains("Do not reset again"));
     }
 
     @Test

@@ -41,7 +41,7 @@ class AffectedBrokersTest {
     }
 
     private String messages(String line) {
-        CommandRun result = run(line + " --server " + node.address());
+        CommandRun result = run(line + " --explain --server " + node.address());
         assertThat(result.exitCode()).as(result.err()).isZero();
         return result.err();
     }
@@ -110,13 +110,13 @@ class AffectedBrokersTest {
     private void assertRejectedBecauseBrokerAObserves(String line) {
         Map<PositionKey, Long> before = node.table();
 
-        assertThat(messages(line))
-                .contains("With --execute it will be rejected: " + OBSERVES)
-                .doesNotContain("Attached:", "Add --execute");
-        CommandRun executed = run(line + " --execute --server " + node.address());
-
-        assertThat(executed.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(executed.err()).contains("Nothing was changed: " + OBSERVES);
+        for (String mode : List.of(" --dry-run", " --execute")) {
+            CommandRun result = node.run(line + " --explain" + mode);
+            assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(result.err())
+                    .contains("Nothing was changed: " + OBSERVES)
+                    .doesNotContain("Attached:", "Add --execute");
+        }
         assertThat(node.table()).isEqualTo(before);
     }
 
@@ -178,7 +178,7 @@ class AffectedBrokersTest {
         CommandRun result = node.run("offsets import " + file + " --execute");
 
         assertThat(result.exitCode()).isOne();
-        assertThat(result.err()).contains("Skipped 1 position held by a reset");
+        assertThat(result.err()).contains("holds 1 position", "--reset");
         assertThat(node.requests(RequestCode.COMMIT_OFFSETS)).isZero();
     }
 

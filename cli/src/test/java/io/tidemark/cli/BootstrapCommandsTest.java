@@ -41,9 +41,7 @@ class BootstrapCommandsTest {
 
     @Test
     void directoryInUseIsReplacedOnlyOnRequest() {
-        assertThat(run("restore b.json --config used").err())
-                .contains("will be rejected")
-                .contains("--replace");
+        assertThat(run("restore b.json --config used").exitCode()).isEqualTo(ExitCode.FAILED);
         CommandRun rejected = run("restore b.json --config used --execute");
         assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(rejected.err()).contains("Nothing was changed").contains("--replace");
@@ -55,7 +53,7 @@ class BootstrapCommandsTest {
     void lossOfCommitsIsReportedAndNeedsConsent() {
         assertThat(run("recover --config used").err())
                 .contains("h2:1, h3:1", "index 4711 of term 3", "2023-11-14T22:13:20Z", "will be lost")
-                .contains("will be rejected", AGREED.strip());
+                .contains("Nothing was changed", AGREED.strip());
         CommandRun rejected = run("recover --config used --execute");
         assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(rejected.err()).contains("Nothing was changed").contains(AGREED.strip());
@@ -73,7 +71,7 @@ class BootstrapCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"restore b.json --replace", "recover" + AGREED})
     void objectionIsReportedAndNothingChanges(String command) {
-        assertThat(run(command + " --config opposed").err()).contains("will be rejected: n2 runs.");
+        assertThat(run(command + " --config opposed").err()).endsWith("Nothing was changed: n2 runs.\n");
         CommandRun rejected = run(command + " --config opposed --execute");
         assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(rejected.err()).endsWith("Nothing was changed: n2 runs.\n");

@@ -75,12 +75,12 @@ class ChangeOutcomeTest {
     }
 
     @Test
-    void anImportNamesThePositionsThatItHasSkipped() throws IOException {
+    void anImportOverAWaitingResetFailsAsAWhole() throws IOException {
         execute(RESET);
         CommandRun result = importLines(List.of("orders,billing,0,200", "orders,billing,1,200"));
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(result.outcomes()).containsExactly("null failed", "102 applied");
+        assertThat(result.outcomes()).containsExactly("null failed", "null failed");
     }
 
     @Test

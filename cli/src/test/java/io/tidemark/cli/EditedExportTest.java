@@ -88,10 +88,15 @@ class EditedExportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"csv", "tidemark"})
-    void anUneditedExportRestoresEveryOffset(String format) throws IOException {
+    void anUneditedExportIsRestoredOnlyOnRequest(String format) throws IOException {
         exportAndAge(format);
+        Map<PositionKey, Long> aged = node.table();
 
-        assertThat(importFile("--edited --allow-backwards").exitCode()).isZero();
+        assertThat(importFile("--allow-backwards").exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(importFile("--edited --allow-backwards").exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(node.table()).isEqualTo(aged);
+
+        assertThat(importFile("--whole-file --allow-backwards").exitCode()).isZero();
         assertThat(node.table()).isEqualTo(exported);
     }
 

@@ -228,16 +228,13 @@ class GroupLagTest {
     }
 
     @Test
-    void aResetWarnsOfATargetOutsideTheQueue() {
+    void aResetNamesATargetBeforeTheQueuesStart() {
         reportsLag();
         node.lists(new Broker(TableNode.BROKER, true, true, node.address(), 1, false, 41, 0, 0, 0));
         String reset = "offsets reset --group billing --topic orders --to-offset ";
 
-        assertThat(node.run(reset + 49).err())
-                .containsOnlyOnce("Warning")
-                .contains("queue 0 is before the queue's start, 50");
-        assertThat(node.run(reset + 1_001).err()).contains("queue 1 is past the queue's end, 1000");
-        assertThat(node.run(reset + 1_000).err()).doesNotContain("Warning");
+        assertThat(node.run(reset + 49).err()).contains("at the queue's start: 1 position (orders@billing queue 0)");
+        assertThat(node.run(reset + 1_000).err()).doesNotContain("queue's start");
     }
 
     private void reportsQueue(long offset, boolean held, GroupStatus status, @Nullable String cause) {
@@ -310,7 +307,7 @@ class GroupLagTest {
         reportsLag();
         node.lists(new Broker(TableNode.BROKER, true, true, node.address(), 1, false, 41, 0, 0, 0));
 
-        assertThat(node.run("offsets reset -g billing -t orders --queue 1 --to-offset 101")
+        assertThat(node.run("offsets reset -g billing -t orders --queue 1 --to-offset 101 --explain")
                         .err())
                 .contains("skips 1 message", "have read 69 messages after the new offsets");
     }

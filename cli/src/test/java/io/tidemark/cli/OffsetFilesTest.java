@@ -43,6 +43,7 @@ class OffsetFilesTest {
         assertThat(exported.err()).contains("Wrote 4 positions to " + file);
 
         try (TableNode other = new TableNode()) {
+            other.belongsTo("another");
             CommandRun imported = other.run("offsets import " + file + " --execute");
             assertThat(imported.exitCode()).as(imported.err()).isZero();
             assertThat(imported.err()).contains("Committed 4 positions, the last of them at revision 101");
@@ -67,6 +68,7 @@ class OffsetFilesTest {
         assertThat(verified.out()).contains(",RocketMQ,,,,,,1,");
 
         try (TableNode other = new TableNode()) {
+            other.belongsTo("another");
             other.run("offsets import " + file + " --broker broker-b --execute");
             assertThat(other.offset("broker-b", "orders", "billing", 0)).isEqualTo(50);
         }
@@ -126,7 +128,7 @@ class OffsetFilesTest {
         command("export " + file + " --group audit");
 
         assertThat(Files.readString(file))
-                .matches("broker,topic,group,queueId,offset,exportCheck\n,orders,audit,0,1,x[0-9a-f]{16}\n");
+                .matches("broker,topic,group,queueId,offset,exportCheck\n,orders,audit,0,1,x[0-9a-f]{28}\n");
     }
 
     @Test
@@ -157,6 +159,7 @@ class OffsetFilesTest {
         Path file = directory.resolve("own.json");
         command("export " + file + " --format rocketmq --broker " + TableNode.BROKER);
         try (TableNode other = new TableNode()) {
+            other.belongsTo("another");
             String server = " --execute --server " + other.address();
             run("offsets import " + file + " --broker " + TableNode.BROKER + server);
             assertThat(other.table()).hasSize(3).containsEntry(PositionKey.of("", "orders", "audit", 0), 1L);
@@ -210,8 +213,8 @@ class OffsetFilesTest {
         Map<?, ?> before = node.table();
         Path file = csv(",orders,billing,0,90", ",orders,billing,1,300");
         CommandRun plan = command("import " + file);
-        assertThat(plan.exitCode()).isZero();
-        assertThat(plan.err()).contains("With --execute it will be rejected").contains("--allow-backwards");
+        assertThat(plan.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(plan.err()).contains("--allow-backwards");
         CommandRun rejected = command("import " + file + " --execute");
 
         assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -258,7 +261,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void importReportsHeldPositionsAndCommitsTheRest() throws IOException {
+    void importChangesNothingWhileAResetHoldsOneOfItsPositions() throws IOException {
         command("reset --group billing --topic orders --queue 700,701 --to-offset 5 --execute");
         String[] lines = IntStream.range(0, 1_500)
                 .mapToObj(queue -> ",orders,billing," + queue + ",100")
@@ -266,25 +269,10 @@ class OffsetFilesTest {
         CommandRun result = command("import " + csv(lines) + " --execute");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(result.err())
-                .contains("Committed 1,498 positions")
-                .contains("Skipped 2 positions held by a reset")
-                .contains("orders@billing queue 700, orders@billing queue 701");
+        assertThat(result.err()).contains("orders@billing queue 700, orders@billing queue 701");
+
         assertThat(node.offset("", "orders", "billing", 700)).isEqualTo(5);
-        assertThat(node.offset("", "orders", "billing", 1_499)).isEqualTo(100);
-    }
-
-    @Test
-    void importNeedsNoRequestForEachHeldPosition() throws IOException {
-        command("reset --group billing --topic orders --queue 100-399 --to-offset 5 --execute");
-        String[] lines = IntStream.range(0, 1_500)
-                .mapToObj(queue -> ",orders,billing," + queue + ",100")
-                .toArray(String[]::new);
-
-        CommandRun result = command("import " + csv(lines) + " --execute");
-
-        assertThat(result.err()).contains("Committed 1,200 positions", "Skipped 300 positions held by a reset");
-        assertThat(node.requests(RequestCode.COMMIT_OFFSETS)).isLessThan(10);
+        assertThat(node.requests(RequestCode.COMMIT_OFFSETS)).isZero();
     }
 
     @Test

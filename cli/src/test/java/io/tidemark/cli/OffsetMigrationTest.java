@@ -176,6 +176,7 @@ class OffsetMigrationTest {
 
         InputStream standardInput = System.in;
         try (TableNode other = new TableNode()) {
+            other.belongsTo("another");
             System.setIn(new ByteArrayInputStream(exported.out().getBytes(UTF_8)));
             CommandRun imported = other.run("offsets import - --execute");
 

@@ -120,7 +120,8 @@ class OffsetsCommandTest {
     @Test
     void setCommitsNewAndPresentQueuesTogether() {
         node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(List.of(), 0, true, "").encode());
-        CommandRun result = command("set --group billing --topic orders --queue 0,1,2 --offset 150 --execute");
+        CommandRun result =
+                command("set --group billing --topic orders --queue 0,1,2 --offset 150 --broker broker-a --execute");
 
         assertThat(result.exitCode()).isZero();
         assertThat(result.rows())
@@ -130,11 +131,9 @@ class OffsetsCommandTest {
                         "- orders billing 1 200 150 -50 yes",
                         "- orders billing 2 - 150 - no");
         assertThat(result.err()).isEqualTo("""
-                        tidemark: This covers only the default broker. Left out: broker-b (1 position). \
-                        Run the command again with --broker NAME for each of them.
-                        tidemark: 3 positions: 1 new, 1 forwards, 1 backwards.
-                        tidemark: This skips 50 messages and repeats 50 messages.
+                        tidemark: 3 positions: 1 new, 1 forwards, 1 backwards. This skips 50 messages and repeats 50 messages.
                         tidemark: Committed at revision 101.
+                        tidemark: The positions are held until a consumer reads them. Restart the consumers that are running.
                         tidemark: To undo: tidemark undo 101 --server %s
                         """.formatted(node.address()));
         assertThat(node.offset("", "orders", "billing", 2)).isEqualTo(150);

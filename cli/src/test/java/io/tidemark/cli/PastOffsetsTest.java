@@ -87,7 +87,7 @@ class PastOffsetsTest {
     @CsvSource({"--as-of 90m ago, true", "--as-of 50, true", "--shift -5, true", "--to-offset 5, false"})
     void aPlanSaysIfItsTargetsMayDifferLater(String target, boolean mayDiffer) {
         recorded(true);
-        String reset = "offsets reset --group billing --all-topics " + target;
+        String reset = "offsets reset --group billing --all-topics --explain " + target;
 
         assertThat(node.run(reset).err().contains("may differ")).isEqualTo(mayDiffer);
         assertThat(node.run(reset + " --execute").err()).contains("Reset at").doesNotContain("may differ");
@@ -100,7 +100,8 @@ class PastOffsetsTest {
         CommandRun read = node.run("offsets get --group billing --as-of 50");
         assertThat(read.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(read.err()).contains("history is incomplete as of revision 50");
-        assertThat(node.run(RESET).err()).contains("will be rejected", "history is incomplete", "--allow-incomplete");
+        assertThat(node.run(RESET).err())
+                .contains("Nothing was changed", "history is incomplete", "--allow-incomplete");
         assertThat(node.run(RESET + " --execute").exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(node.requests(RequestCode.RESET_OFFSETS)).isZero();
         assertThat(node.run(RESET + " --allow-incomplete --execute").err())
@@ -195,14 +196,15 @@ class PastOffsetsTest {
 
     @ParameterizedTest
     @CsvSource({"59", "2026-01-01T00:00:59Z"})
-    void aPointBeforeATopicsDeletionIsRejectedForThatTopicOnThatBroker(String point) {
+    void offsetsFromBeforeATopicsDeletionAreShownWithAWarningAndLeftOutOfCsv(String point) {
         removedOnBrokerB("REWIND", "topic deleted at the broker");
-        String reset = "offsets reset --group billing --all-topics --execute --as-of " + point;
+
         String cause = "the topic orders was deleted on broker-b at 2026-01-01T00:01:00Z (revision 60)";
 
-        assertThat(node.run(reset + " --broker broker-b").exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(node.run(reset).err()).contains("Left out: " + cause);
-        assertThat(node.table().values()).containsExactlyInAnyOrder(10L, 200L, 300L);
+        CommandRun csv = node.run("offsets get --group billing --output csv --as-of " + point);
+
+        assertThat(csv.out()).contains(",orders,billing,").doesNotContain("broker-b");
+        assertThat(csv.err()).contains("Left out: " + cause);
         assertThat(node.run("offsets get --group billing --as-of " + point).err())
                 .contains("Warning: " + cause);
     }

@@ -18,8 +18,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a plan leaves out or warns of. Only broker-a has the plug-in, and its queue ends at 100. */
 class PlanWarningsTest {
@@ -61,27 +59,8 @@ class PlanWarningsTest {
     }
 
     @Test
-    void anImportWarnsOfAnOffsetPastItsQueue() throws IOException {
-        assertThat(imported("\"orders@billing\":{0:5000}").err())
-                .contains("is past the queue's end, 100", "skips 30 messages");
-    }
-
-    @Test
-    void anImportNamesAQueueThatItCannotCheckAndAMistypedGroup() throws IOException {
-        assertThat(imported("\"orders@biling\":{7:5}").err())
-                .contains("orders@biling queue 7", "Did you mean the group billing?");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "offsets reset -g billing -t orders --shift 5",
-                "groups delete billing",
-                "groups clone billing copy",
-                "groups describe billing"
-            })
-    void aBrokerWithoutThePluginIsNamed(String command) {
-        assertThat(node.run(command).err()).contains("broker-b has no plug-in");
+    void aBrokerWithoutThePluginIsNamed() {
+        assertThat(node.run("groups describe billing").err()).contains("broker-b has no plug-in");
     }
 
     @Test

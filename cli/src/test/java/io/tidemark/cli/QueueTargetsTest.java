@@ -31,16 +31,10 @@ class QueueTargetsTest {
     private volatile int readableQueues = 2;
     private volatile boolean isRocketMq4;
     private volatile boolean hasMovedStaticTopic;
-    private volatile String messageModel = "CLUSTERING";
 
     private final ScriptedNode broker = new ScriptedNode((request, peer) -> {
         if (request.code() == TOPIC_CONFIG || request.code() == ALL_TOPIC_CONFIGS) {
             peer.send(topicConfig(request));
-            return;
-        }
-        if (request.code() == RequestCode.GET_CONSUMER_CONNECTION_LIST) {
-            String consumers = "{\"connectionSet\":[{}],\"messageModel\":\"" + messageModel + "\"}";
-            peer.send(RemotingCommand.response(request, 0, null, ExtFields.EMPTY, consumers.getBytes(UTF_8)));
             return;
         }
         // As RocketMQ 5 does, a search after the last message returns the queue's end.
@@ -106,23 +100,14 @@ class QueueTargetsTest {
         assertThat(node.offset("broker-b", "orders", "billing", 0)).isEqualTo(offset);
     }
 
-    @Test
-    void warnsOfABroadcastingGroupWhichHasNoPositions() {
-        claimed(broker.address().toString(), true);
-        messageModel = "BROADCASTING";
-
-        assertThat(node.run("offsets reset --group caches --topic orders --to-earliest")
-                        .err())
-                .containsPattern("Warning: .*caches.*broadcasting");
-    }
-
     @ParameterizedTest
     @CsvSource({"10, may have deleted messages", "900, No message was stored since"})
     void warnsOfATimeOutsideTheQueue(long offset, String warning) {
         claimed(broker.address().toString(), true);
         offsetAtTime = offset;
 
-        assertThat(node.run(RESET + "--by-duration 1h").err()).contains("outside the queue for 2 positions", warning);
+        assertThat(node.run(RESET + "--by-duration 1h --explain").err())
+                .contains("outside the queue for 2 positions", warning);
         assertThat(node.offset("broker-b", "orders", "billing", 0)).isEqualTo(offset);
     }
 
@@ -179,18 +164,6 @@ class QueueTargetsTest {
 
         node.run(RESET + "--queue 3 --to-latest");
         assertThat(node.table().values()).containsExactlyInAnyOrder(100L, 100L, 903L);
-    }
-
-    @Test
-    void namesABrokerThatATopicHasSpreadTo() {
-        String owner = broker.address().toString();
-        node.lists(
-                new Broker("broker-b", false, true, owner, 1, false, 41, 0, 0, 0),
-                new Broker("broker-c", false, true, owner, 1, false, 42, 0, 0, 0));
-
-        assertThat(node.run(RESET + "--to-latest").err())
-                .contains("broker-c also has", "--broker broker-c --queue 0-1");
-        assertThat(node.size()).isEqualTo(2);
     }
 
     @Test

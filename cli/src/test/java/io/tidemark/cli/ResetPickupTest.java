@@ -1,17 +1,12 @@
 package io.tidemark.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.advice.GroupAdvice;
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.client.ScriptedNode;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
-import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.JsonBody;
-import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
-import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
@@ -30,8 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a reset learns from an attached broker: its consumers, what became of the reset, and the queues without a position. */
 class ResetPickupTest {
 
-    private static final String PLAN = "offsets reset -g billing -t orders --shift 1";
-    private static final String RESET = PLAN + " --execute";
+    private static final String RESET = "offsets reset -g billing -t orders --shift 1 --execute";
     private static final String DESCRIBE = "groups describe billing";
 
     private static final String FOLLOWED = "The reset was followed";
@@ -40,13 +34,6 @@ class ResetPickupTest {
 
     private static final GroupLagSummary BILLING = OlderLag.summary(
             "billing", 1, 2, 1, 100_000, 100_000, GroupStatus.STALLED, 900L, 725_000L, 0, LagSeries.EMPTY);
-
-    private volatile int connectionsCode = ResponseCode.CONSUMER_NOT_ONLINE;
-    private volatile String connections = "";
-
-    @AutoClose
-    private final ScriptedNode broker = new ScriptedNode((request, peer) -> peer.send(
-            RemotingCommand.response(request, connectionsCode, null, ExtFields.EMPTY, connections.getBytes(UTF_8))));
 
     @AutoClose
     private final TableNode node =
@@ -59,7 +46,7 @@ class ResetPickupTest {
     }
 
     private void listsBroker(boolean attached) {
-        node.lists(new Broker("broker-b", false, attached, broker.address().toString(), 1, false, 41, 0, 0, 0));
+        node.lists(new Broker("broker-b", false, attached, "10.0.0.7:10911", 1, false, 41, 0, 0, 0));
     }
 
     /** @param queue returns queue 0 for the number of the read after the change, from 1; or for 0 before it */
@@ -104,13 +91,6 @@ class ResetPickupTest {
         return result.err();
     }
 
-    private void runs(String type, String model) {
-        connectionsCode = 0;
-        connections = """
-                {"connectionSet":[{"clientAddr":"host:5","clientId":"app","language":"JAVA","version":453}],\
-                "consumeType":"%s","messageModel":"%s","subscriptionTable":{}}""".formatted(type, model);
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {RESET, DESCRIBE, "groups clone model billing --execute"})
     void saysThatAResetWasFollowed(String command) {
@@ -122,12 +102,12 @@ class ResetPickupTest {
     @ParameterizedTest
     @ValueSource(strings = {RESET, DESCRIBE})
     void namesTheAwaitedConsumerWhichMayOnlyPause(String command) {
-        reports(read -> queue("waiting", "held", true, "status", "STALLED", "cause", "reset-waiting"));
+        reports(read -> queue("waiting", "held", true, "status", "REWOUND", "cause", "reset-waiting"));
 
         assertThat(run(command))
                 .containsOnlyOnce(WAITING)
-                .contains("the consumer app\\n1 at host:5 has not continued from offset 6", "Do not reset again")
-                .doesNotContain(FOLLOWED, LOST, "restart that", "restart the");
+                .contains("the consumer app\\n1 at host:5 has not continued from offset 6")
+                .doesNotContain(FOLLOWED, LOST, "restart that", "restart the", "Do not reset again");
     }
 
     @ParameterizedTest
@@ -242,46 +222,6 @@ class ResetPickupTest {
         assertThat(node.run(DESCRIBE + " -o csv").out())
                 .contains(
                         ",filters,reset,resetClient,resetClientAddress,resetObservation,resetTarget,resetFrom,resetConsumerOffset\n");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "CONSUME_PASSIVELY, BROADCASTING, broadcasting, at most one",
-        "CONSUME_ACTIVELY, BROADCASTING, broadcasting, at most one",
-        "CONSUME_ACTIVELY, CLUSTERING, lite pull, stop the group first"
-    })
-    void thePlanWarnsOfConsumersThatMayNotFollow(String type, String model, String kind, String advice) {
-        reports(read -> queue(""));
-        runs(type, model);
-
-        for (String plan : List.of(PLAN, "groups clone model billing")) {
-            String output = run(plan);
-            assertThat(output.lines().filter(line -> line.contains("Warning: ")))
-                    .as(output)
-                    .singleElement()
-                    .asString()
-                    .contains("billing", kind, advice);
-        }
-    }
-
-    @Test
-    void thePlanOfAPushGroupOrAStoppedOneHasNoWarning() {
-        reports(read -> queue(""));
-        assertThat(run(PLAN)).doesNotContain("Warning", "Could not");
-
-        runs("CONSUME_PASSIVELY", "CLUSTERING");
-        assertThat(run(PLAN)).doesNotContain("Warning", "Could not");
-    }
-
-    @Test
-    void thePlanNeedsNoBrokerButSaysWhatItCouldNotCheck() {
-        connectionsCode = 1;
-        reports(read -> queue("", "consumers", 0));
-        assertThat(run(PLAN)).doesNotContain("Could not");
-        assertThat(broker.requests()).isEmpty();
-
-        reports(read -> queue(""));
-        assertThat(run(PLAN)).contains("Could not ask broker-b", "this is the plan");
     }
 
     @Test

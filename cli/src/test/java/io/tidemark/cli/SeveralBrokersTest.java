@@ -35,21 +35,12 @@ class SeveralBrokersTest {
     @TempDir
     Path directory;
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "get --group billing --topic orders",
-                "reset --group billing --topic orders --shift -1",
-                "reset --group billing --topic orders --to-offset 0 --execute",
-                "delete --group billing --topic orders --execute",
-                "delete --topic orders"
-            })
-    void namesTheBrokersLeftOutAndTheFlagThatIncludesThem(String words) {
-        CommandRun result = command(words);
+    @Test
+    void getNamesTheBrokersLeftOutAndTheFlagThatIncludesThem() {
+        String words = "get --group billing --topic orders";
 
-        assertThat(result.exitCode()).isZero();
-        assertThat(result.err()).contains("Left out: broker-b (2 positions), broker-c (1 position).", "--all-brokers");
-        assertThat(node.offset("broker-b", "orders", "billing", 0)).isEqualTo(200);
+        assertThat(command(words).err())
+                .contains("Left out: broker-b (2 positions), broker-c (1 position).", "--all-brokers");
         assertThat(command(words + " --broker " + TableNode.BROKER).err()).doesNotContain("Left out");
         assertThat(command(words + " --all-brokers").err()).doesNotContain("Left out");
     }
@@ -65,7 +56,7 @@ class SeveralBrokersTest {
                 "set --group shipping --topic parcels --queue 0 --offset 1"
             })
     void coversTheOnlyBrokerThatHasAMatchingPosition(String words) {
-        CommandRun result = command(words);
+        CommandRun result = command(words + (words.startsWith("get") ? "" : " --explain"));
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(result.out()).isEqualTo(command(words + " --broker broker-b").out());
@@ -82,7 +73,7 @@ class SeveralBrokersTest {
         assertThat(command("get" + names + "--queue 0,1").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(command("set" + names + "--queue 0 --offset 1 --execute").err())
                 .contains("exists on broker-b, broker-c, but not");
-        assertThat(command("reset" + names + "--shift -1 --execute").err())
+        assertThat(command("reset" + names + "--shift -1 --execute --explain").err())
                 .contains("This covers broker-b (1 position), broker-c (1 position).");
 
         assertThat(node.offset("broker-b", "parcels", "shipping", 0)).isEqualTo(49);
@@ -113,12 +104,15 @@ class SeveralBrokersTest {
     }
 
     @Test
-    void importWarnsOfPositionsThatWouldShadowThoseOfAnotherBroker() throws IOException {
+    void importRejectsPositionsThatWouldShadowThoseOfAnotherBroker() throws IOException {
         Path file =
                 Files.writeString(directory.resolve("to.csv"), "topic,group,queueId,offset\nparcels,shipping,0,1\n");
 
-        assertThat(command("import " + file).err()).contains("Warning: group shipping", "exists on broker-b, but not");
-        assertThat(command("import " + file + " --broker broker-b").err()).doesNotContain("Warning");
+        assertThat(command("import " + file + " --execute").exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(node.offset("", "parcels", "shipping", 0)).isNull();
+        assertThat(command("import " + file + " --broker broker-b --allow-backwards")
+                        .exitCode())
+                .isZero();
         assertThat(command("import " + file + " --broker brokerb").err()).contains("Did you mean broker-b?");
     }
 
@@ -201,7 +195,7 @@ class SeveralBrokersTest {
     void accountThatCannotListMustNameTheBrokerToResetANewPosition() {
         node.fail(RequestCode.DESCRIBE_GROUP, 0, ErrorKind.NO_PERMISSION);
 
-        CommandRun moved = command("reset --group billing --topic orders --queue 0 --to-offset 1 --execute");
+        CommandRun moved = command("reset --group billing --topic orders --queue 0 --to-offset 1 --execute --explain");
         assertThat(moved.err()).contains("other brokers could not be checked");
         assertThat(node.offset("", "orders", "billing", 0)).isEqualTo(1);
 
@@ -210,7 +204,7 @@ class SeveralBrokersTest {
         assertThat(created.err()).contains("cannot check", "--broker");
         assertThat(node.offset("", "orders", "billing", 1)).isNull();
 
-        CommandRun set = command("set --group billing --topic orders --queue 2 --offset 5 --execute");
+        CommandRun set = command("set --group billing --topic orders --queue 2 --offset 5 --execute --explain");
         assertThat(set.err()).contains("other brokers could not be checked");
         assertThat(node.offset("", "orders", "billing", 2)).isEqualTo(5);
     }

@@ -1,8 +1,11 @@
 package io.tidemark.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.core.protocol.AuthorHeader;
+import io.tidemark.core.protocol.ChangeTerms.Reach;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.EventsBody.Change;
@@ -53,7 +56,7 @@ class UndoCommandTest {
     void thePlanCoversAllBatchesAndMarksWhatHasMovedSince() {
         recordedInTwoBatches(true);
 
-        CommandRun plan = node.run("undo 52");
+        CommandRun plan = node.run("undo 52 --explain");
 
         assertThat(plan.rows())
                 .containsExactly(
@@ -76,10 +79,12 @@ class UndoCommandTest {
     @Test
     void onlyTheUndoOfASkipSaysThatItsRepeatsAreUnread() {
         recorded(true, event(50, "RESET", List.of(change(4, 50, 5))));
-        assertThat(node.run("undo 50").err()).contains("repeats 49 messages").doesNotContain("not read yet");
+        assertThat(node.run("undo 50 --explain").err())
+                .contains("repeats 49 messages")
+                .doesNotContain("not read yet");
 
         recorded(true, event(50, "RESET", List.of(change(4, 50, 90))));
-        assertThat(node.run("undo 50").err()).contains("repeats 49 messages", "not read yet");
+        assertThat(node.run("undo 50 --explain").err()).contains("repeats 49 messages", "not read yet");
     }
 
     @Test
@@ -106,7 +111,7 @@ class UndoCommandTest {
         recordedInTwoBatches(true);
         node.objects("broker-a only observes");
 
-        assertThat(node.run("undo 50").err()).contains("will be rejected: broker-a only observes");
+        assertThat(node.run("undo 50").err()).contains("Nothing was changed: broker-a only observes");
         assertThat(node.run("undo 50 --execute").exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
     }
@@ -123,7 +128,7 @@ class UndoCommandTest {
     void anIncompleteHistoryNeedsConsent() {
         recordedInTwoBatches(false);
 
-        assertThat(node.run("undo 50").err()).contains("will be rejected", "history is incomplete");
+        assertThat(node.run("undo 50").err()).contains("Nothing was changed", "history is incomplete");
         assertThat(node.run("undo 50 --execute").exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
         assertThat(node.run("undo 50 --allow-incomplete --execute").err())
@@ -210,13 +215,20 @@ class UndoCommandTest {
     }
 
     @Test
-    void aChangeFromBeforeItsTopicWasDeletedIsNotUndone() {
+    void theCheckNamesTheRevisionAndMustReachEveryBrokerUnlessOneIsChosen() {
         recordedInTwoBatches(true);
-        List<Event> later = List.of(event(60, "REWIND", List.of(change(0, 10, -1))));
-        node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(later, TIME, true, "").encode());
 
-        assertThat(node.run("undo 52 --execute").err()).contains("Left out: the topic orders was deleted");
-        assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
+        node.run("undo 52");
+        node.run("undo 52 --broker " + TableNode.BROKER);
+
+        assertThat(node.fields(RequestCode.CHECK_CHANGE))
+                .map(AuthorHeader::from)
+                .extracting(
+                        AuthorHeader::undoes,
+                        header -> header.terms().reach(),
+                        header -> header.terms().asOfMillis())
+                .containsExactly(tuple(52L, Reach.TOPICS, TIME), tuple(52L, Reach.UNSTATED, TIME));
+        assertThat(node.run("undo 52 --broker broker-x").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.List;
  * Why the nodes would reject an operator's change. See {@link Operation#check}.
  *
  * @param reason the cause and the remedy
- * @param lacking the positions whose broker, topic, queue or group the site lacks; empty if the cause is another
+ * @param lacking the invalid positions, such as those whose topic the site lacks; empty if the cause concerns the whole change
  */
 public record Objection(String reason, List<PositionKey> lacking) {
 

@@ -3,12 +3,15 @@ package io.tidemark.client;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AuthorHeader;
+import io.tidemark.core.protocol.ChangeTerms;
+import io.tidemark.core.protocol.ChangeTerms.Reach;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.NoteBrokerRequestHeader;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.version.BuildVersion;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
@@ -61,7 +64,44 @@ public final class Operation {
      * waits for the broker, and gives way to a change that {@code mqadmin} makes to the same queue meanwhile, unless the broker restarts after that.
      */
     public Operation queueIfAbsent() {
-        return new Operation(calls, admission, new AuthorHeader(author.reason(), id(), false, 0, true));
+        return with(author.terms().queued());
+    }
+
+    /**
+     * Returns this operation with the permission to move a group that has connected pull, lite pull or broadcasting consumers, which the
+     * nodes otherwise reject. Such a consumer may skip a replay, or get it twice.
+     */
+    public Operation riskSkipsOrRepeats() {
+        return with(author.terms().risking());
+    }
+
+    /** Returns this operation for a change that the nodes reject unless it reaches every broker that has one of its topics. */
+    public Operation onEveryBroker() {
+        return with(author.terms().reaching(Reach.TOPICS));
+    }
+
+    /** As {@link #onEveryBroker}, for a change of all topics of its groups, which may also read topics that Tidemark does not know. */
+    public Operation onEveryBrokerOfItsGroups() {
+        return with(author.terms().reaching(Reach.GROUPS));
+    }
+
+    /** Returns this operation for a change that need not reach other brokers than those of its positions, even if it selects all brokers. */
+    public Operation onItsBrokers() {
+        return with(author.terms().reaching(Reach.POSITIONS));
+    }
+
+    /** Returns this operation for offsets that a group had at a past time. The nodes reject them if their topic was created again since. */
+    public Operation withOffsetsAsOf(Instant time) {
+        return with(author.terms().asOf(Math.max(0, Times.millis(time))));
+    }
+
+    /** Returns this operation for the {@link #check} of a revision's undo. */
+    public Operation undoing(long revision) {
+        return new Operation(calls, admission, undoOf(revision));
+    }
+
+    private Operation with(ChangeTerms terms) {
+        return new Operation(calls, admission, new AuthorHeader(author.reason(), id(), false, author.undoes(), terms));
     }
 
     /**
@@ -69,7 +109,6 @@ public final class Operation {
      *
      * @param kind one of {@code SET}, {@code RESET}, {@code IMPORT}, {@code DELETE}, {@code CLONE} and {@code UNDO}
      * @param removals the positions to remove; 1 to 65,536 together with {@code positions}
-     * @throws RefusedException if the node is of 0.8.0, which cannot check a change
      */
     public Optional<Objection> check(HistoryEvent.Kind kind, List<Position> positions, List<PositionKey> removals)
             throws TidemarkException {
@@ -131,13 +170,13 @@ public final class Operation {
      */
     public ChangeAnswer restore(long undoes, List<Position> positions, List<PositionKey> removals)
             throws TidemarkException {
-        return admission.await(calls.restore(positions, removals, undoing(undoes)));
+        return admission.await(calls.restore(positions, removals, undoOf(undoes)));
     }
 
     /** As {@link #restore}, without blocking. */
     public CompletableFuture<ChangeAnswer> restoreAsync(
             long undoes, List<Position> positions, List<PositionKey> removals) {
-        return admission.start(() -> calls.restore(positions, removals, undoing(undoes)));
+        return admission.start(() -> calls.restore(positions, removals, undoOf(undoes)));
     }
 
     /** Deletes positions as {@link TidemarkClient#delete} does. */
@@ -185,10 +224,10 @@ public final class Operation {
     }
 
     private AuthorHeader importing() {
-        return new AuthorHeader(author.reason(), id(), true, 0, author.queueIfAbsent());
+        return new AuthorHeader(author.reason(), id(), true, 0, author.terms());
     }
 
-    private AuthorHeader undoing(long revision) {
-        return new AuthorHeader(author.reason(), id(), false, revision, author.queueIfAbsent());
+    private AuthorHeader undoOf(long revision) {
+        return new AuthorHeader(author.reason(), id(), false, revision, author.terms());
     }
 }

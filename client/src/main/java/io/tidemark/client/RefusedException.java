@@ -7,7 +7,8 @@ public sealed class RefusedException extends TidemarkException permits Condition
 
     private static final long serialVersionUID = 1L;
 
-    RefusedException(String message) {
+    /** @param message the cause and the remedy */
+    public RefusedException(String message) {
         super(message, null);
     }
 

@@ -184,8 +184,8 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
-     * Commits several offsets atomically on behalf of an operator. The receiving node records the commit in its audit
-     * log. The commit is not batched, and is not ordered with this client's other commits.
+     * Commits several offsets atomically on behalf of an operator. The positions are then held, as after a {@link #reset}.
+     * The receiving node records the commit in its audit log. The commit is not batched, and is not ordered with this client's other commits.
      *
      * <pre>{@code
      * long revision = client.commitByOperator(List.of(new Position(client.key("orders", "billing", 0), 1_000)));

@@ -65,8 +65,8 @@ final class BookmarksListCommand implements Callable<Integer> {
                 PositionChoice choice = new PositionChoice(group, Optional.empty(), Optional.empty(), Set.of());
                 Bookmark bookmark = SavedPositions.find(client, name, group);
                 List<Position> positions = SavedPositions.read(client, bookmark, choice);
-                TopicDeletions.since(client.history(), terminal, bookmark).warn(positions);
-                print(positions);
+                print(TopicDeletions.since(client.history(), terminal, bookmark)
+                        .toShow(positions, Position::key, output.format()));
             }
         }
         return ExitCode.DONE;

@@ -108,7 +108,8 @@ final class BrokersForgetCommand implements Callable<Integer> {
         String objection = claimed.filter(BrokerStatus::attached).isPresent()
                 ? name + " is attached, so its positions are in use. Stop it first, and wait 10 s."
                 : "";
-        if (plans.admits(terminal, objection, "Nothing") && plans.approves(terminal)) {
+        PlanOptions.requireNo(objection, "Nothing");
+        if (plans.approves(terminal)) {
             // The claim goes first: it would pass the deletions on to a returning master, or reject them if it
             // observes.
             if (claimed.isPresent()) {

@@ -60,7 +60,8 @@ final class ClusterUpgradeCommand implements Callable<Integer> {
         }
         terminal.say("The cluster is at format level " + levels.formatLevel() + ". At level " + target
                 + ", its nodes cannot be rolled back to an older release.");
-        if (!plans.admits(terminal, objection(levels, target), "Nothing") || !plans.approves(terminal)) {
+        PlanOptions.requireNo(objection(levels, target), "Nothing");
+        if (!plans.approves(terminal)) {
             return ExitCode.DONE;
         }
         StepAnswer response = servers.askLeader(

@@ -11,7 +11,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
-import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,6 +53,9 @@ final class CsvPositions {
 
     private String lastRow = "";
 
+    /** The time of the latest export that a line is from, or 0. */
+    private long exportedMillis;
+
     private record Layout(CsvHeader header, char separator) {}
 
     /**
@@ -66,8 +69,8 @@ final class CsvPositions {
         this.budget = budget;
     }
 
-    PositionFile read(Path path) throws IOException {
-        try (BufferedReader text = new BufferedReader(new ImportedText(path))) {
+    PositionFile read(InputFile input) throws IOException {
+        try (BufferedReader text = new BufferedReader(new ImportedText(input.path()))) {
             List<String> titles = new ArrayList<>();
             Layout layout = findHeader(text, titles);
             CsvHeader header = layout.header();
@@ -88,7 +91,8 @@ final class CsvPositions {
                     positions.sorted(),
                     rejected,
                     notes,
-                    ExportChecks.of(checks.build()));
+                    ExportChecks.of(checks.build()),
+                    exportedMillis > 0 ? Optional.of(Instant.ofEpochMilli(exportedMillis)) : input.written());
         }
     }
 
@@ -182,6 +186,7 @@ final class CsvPositions {
             String check = header.cell(cells, CsvColumn.exportCheck);
             if (!check.isEmpty()) {
                 checks.add(ExportChecks.parse(check, row));
+                exportedMillis = Math.max(exportedMillis, ExportChecks.millis(check));
             }
             if (positions.add(new Position(key, offset))) {
                 budget.addPosition(key.row());

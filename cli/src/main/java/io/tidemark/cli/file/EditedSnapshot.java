@@ -80,7 +80,8 @@ final class EditedSnapshot {
                 snapshot.positions.sorted(),
                 new RefusedEntries(),
                 List.of(),
-                snapshot.baseline()));
+                snapshot.baseline(),
+                Optional.of(snapshot.written())));
     }
 
     /**
@@ -94,7 +95,7 @@ final class EditedSnapshot {
             long difference = HexFormat.fromHexDigitsToLong(recorded)
                     - entries.stream().mapToLong(Entry::hash).sum();
             if (difference == 0) {
-                return new Baseline.None();
+                return new Baseline.NoEdit(clusterId);
             }
             List<Entry> candidates =
                     entries.stream().filter(entry -> entry.explains(difference)).toList();
@@ -102,8 +103,11 @@ final class EditedSnapshot {
                 return new Baseline.OneEdit(clusterId, candidates.get(0).position());
             }
         }
-        return new Baseline.UnknownEdits(
-                clusterId, Instant.ofEpochMilli(tidemark.path("time").asLong()));
+        return new Baseline.UnknownEdits(clusterId, written());
+    }
+
+    private Instant written() {
+        return Instant.ofEpochMilli(tidemark.path("time").asLong());
     }
 
     /** @param broker the broker's name in the file */

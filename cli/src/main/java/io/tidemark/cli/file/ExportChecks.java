@@ -20,8 +20,12 @@ final class ExportChecks implements Baseline {
     /** A CSV cell also has a checksum of the names alone, which shows a changed name even beside an edited offset. */
     private static final int NAME_DIGITS = 4;
 
+    /** A CSV cell ends with the time of the export in milliseconds, unless 0.9.0 has written it. */
+    private static final int TIME_DIGITS = 12;
+
     /** The letter keeps spreadsheets from reading a cell as a number. */
-    private static final Pattern CELL = Pattern.compile("[xX][0-9a-fA-F]{" + (DIGITS + NAME_DIGITS) + "}");
+    private static final Pattern CELL =
+            Pattern.compile("[xX][0-9a-fA-F]{" + (DIGITS + NAME_DIGITS) + "}(?:[0-9a-fA-F]{" + TIME_DIGITS + "})?");
 
     private final long[] sorted;
 
@@ -41,8 +45,16 @@ final class ExportChecks implements Baseline {
     }
 
     /** Returns a line's cell in a CSV file. */
-    static String cell(long check, String row) {
-        return 'x' + HexFormat.of().toHexDigits(check, DIGITS) + namesCheck(row);
+    static String cell(long check, String row, long exportedMillis) {
+        return 'x'
+                + HexFormat.of().toHexDigits(check, DIGITS)
+                + namesCheck(row)
+                + HexFormat.of().toHexDigits(exportedMillis, TIME_DIGITS);
+    }
+
+    /** Returns the time in a cell that {@link #parse} has accepted, or 0. */
+    static long millis(String cell) {
+        return HexFormat.fromHexDigitsToLong(cell, 1 + DIGITS + NAME_DIGITS, cell.length());
     }
 
     private static String namesCheck(String row) {
@@ -58,7 +70,7 @@ final class ExportChecks implements Baseline {
             throw new NumberFormatException(CsvColumn.exportCheck + "=" + Excerpt.of(cell)
                     + ", expected the exported value or an empty cell; a new offset belongs in the column offset");
         }
-        if (!cell.substring(1 + DIGITS).equalsIgnoreCase(namesCheck(row))) {
+        if (!cell.substring(1 + DIGITS, 1 + DIGITS + NAME_DIGITS).equalsIgnoreCase(namesCheck(row))) {
             throw new NumberFormatException("the export had other names than " + row + "; " + SpreadsheetNames.ADVICE
                     + ". If you have changed a name on purpose, empty the line's " + CsvColumn.exportCheck);
         }

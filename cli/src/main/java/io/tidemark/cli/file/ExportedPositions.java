@@ -136,7 +136,8 @@ public final class ExportedPositions {
                     .append(',')
                     .append(offsets.offset(i))
                     .append(',')
-                    .append(ExportChecks.cell(check(row, offsets, i), row))
+                    .append(ExportChecks.cell(
+                            check(row, offsets, i), row, table.summary().timeMillis()))
                     .append('\n');
         }
         return lines.toString();

@@ -9,6 +9,8 @@ import java.io.OutputStream;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -68,6 +70,13 @@ record InputFile(Path path, boolean temporary) implements Closeable {
             copy.close();
             throw e;
         }
+    }
+
+    /** Returns when the file was last written, unless it is a pipe. */
+    Optional<Instant> written() throws IOException {
+        return temporary
+                ? Optional.empty()
+                : Optional.of(Files.getLastModifiedTime(path).toInstant());
     }
 
     /** Returns whether the file starts with a JSON object, possibly after a comment or a code fence. */

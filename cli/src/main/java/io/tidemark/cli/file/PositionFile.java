@@ -1,9 +1,12 @@
 package io.tidemark.cli.file;
 
+import io.tidemark.client.Operation;
 import io.tidemark.core.offset.Position;
 import io.tidemark.table.snapshot.RefusedEntries;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +18,7 @@ import java.util.stream.Stream;
  * @param rejected the invalid entries
  * @param notes how the file was interpreted, and which valid parts were left out
  * @param baseline what the file shows about its positions before any edits
+ * @param asOf a time at or after which the file got its offsets; empty if it comes from a pipe, and does not say
  */
 public record PositionFile(
         FileFormat format,
@@ -22,11 +26,17 @@ public record PositionFile(
         List<Position> positions,
         RefusedEntries rejected,
         List<String> notes,
-        Baseline baseline) {
+        Baseline baseline,
+        Optional<Instant> asOf) {
 
     public PositionFile {
         positions = List.copyOf(positions);
         notes = List.copyOf(notes);
+    }
+
+    /** Returns the operation with which to check a change to the file's offsets. */
+    public Operation toCheck(Operation operation) {
+        return asOf.map(operation::withOffsetsAsOf).orElse(operation);
     }
 
     /** Returns the notes and the invalid entries as lines for the user, each starting with the file's name. */

@@ -8,6 +8,7 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.table.OffsetRow;
 import io.tidemark.table.OffsetTable;
+import io.tidemark.table.snapshot.LoadedSnapshot;
 import io.tidemark.table.snapshot.OffsetFile;
 import io.tidemark.table.snapshot.OffsetFileLoader;
 import io.tidemark.table.snapshot.RefusedEntries;
@@ -15,6 +16,7 @@ import io.tidemark.table.snapshot.RocketMqOffsets;
 import io.tidemark.table.snapshot.SnapshotFormatException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +66,7 @@ public final class PositionFileReader {
         HeapBudget budget = new HeapBudget(heapBytes);
         try (InputFile input = InputFile.open(path, budget)) {
             if (!input.isJson()) {
-                return new CsvPositions(defaultBroker, broker, selecting, budget).read(input.path());
+                return new CsvPositions(defaultBroker, broker, selecting, budget).read(input);
             }
             budget.addJson(input.path(), true);
             Optional<PositionFile> unchecked = edited && broker.isEmpty()
@@ -80,7 +82,13 @@ public final class PositionFileReader {
                 Baseline baseline =
                         ExportChecks.of(offsets.exportChecks().stream().mapToLong(Long::longValue));
                 return new PositionFile(
-                        FileFormat.rocketmq, false, positions, offsets.rejected(), offsets.notes(), baseline);
+                        FileFormat.rocketmq,
+                        false,
+                        positions,
+                        offsets.rejected(),
+                        offsets.notes(),
+                        baseline,
+                        input.written());
             }
             if (!broker.isEmpty() && !selecting) {
                 throw new CommandFailedException(
@@ -88,8 +96,18 @@ public final class PositionFileReader {
                         name + " is a Tidemark file and names the broker of each position. Remove --broker.");
             }
             List<Position> positions = positions(name, file.table(), "");
+            LoadedSnapshot snapshot = ((OffsetFile.Ours) file).snapshot();
+            Baseline baseline = snapshot.origin().isExport()
+                    ? new Baseline.NoEdit(snapshot.origin().clusterId())
+                    : new Baseline.None();
             return new PositionFile(
-                    FileFormat.tidemark, true, positions, new RefusedEntries(), List.of(), new Baseline.None());
+                    FileFormat.tidemark,
+                    true,
+                    positions,
+                    new RefusedEntries(),
+                    List.of(),
+                    baseline,
+                    Optional.of(Instant.ofEpochMilli(snapshot.summary().timeMillis())));
         } catch (SnapshotFormatException e) {
             String remedy =
                     e.failsChecksum() && !edited ? ". If you edited it, use 'tidemark offsets import --edited'" : "";

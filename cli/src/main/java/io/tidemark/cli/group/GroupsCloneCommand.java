@@ -8,7 +8,6 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.ChangePlan;
-import io.tidemark.cli.plan.ConsumerWarnings;
 import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.OperationOptions;
 import io.tidemark.cli.plan.PlanOptions;
@@ -64,7 +63,10 @@ final class GroupsCloneCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "FROM", description = "The source group.")
     private String source = "";
 
-    @Parameters(index = "1", paramLabel = "TO", description = "The destination group; it may be new.")
+    @Parameters(
+            index = "1",
+            paramLabel = "TO",
+            description = "The destination group. A broker with the plug-in must have it already.")
     private String destination = "";
 
     @Option(
@@ -111,10 +113,10 @@ final class GroupsCloneCommand implements Callable<Integer> {
             ChangePlan plan = ChangePlan.of(copied);
             // A clone also replaces the rows whose offsets are equal already.
             ChangePlan replaced = plan.isEmpty() ? plan : ChangePlan.ofEvery(copied);
-            Operation operation = operations.start(client);
-            AffectedBrokers brokers = AffectedBrokers.read(client, operation, AffectedBrokers.Change.CLONE, replaced);
-            brokers.report(terminal);
-            new ConsumerWarnings(client, terminal, ConsumerWarnings.Connector.PLAIN).print(brokers, replaced, false);
+            Operation operation = operations.start(client).onItsBrokers();
+            AffectedBrokers brokers = AffectedBrokers.read(
+                    client, ofSource.toCheck(operation, broker.isPresent()), AffectedBrokers.Change.CLONE, replaced);
+            brokers.report(terminal, operations.explanations(terminal));
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
             if (plans.approves(terminal, plan, brokers)) {
                 ChangeAnswer response = operation.cloneGroup(

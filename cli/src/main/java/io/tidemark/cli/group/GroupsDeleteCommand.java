@@ -76,9 +76,9 @@ final class GroupsDeleteCommand implements Callable<Integer> {
         try (TidemarkClient client = servers.client()) {
             Deletion deletion = new Deletion(client, terminal, servers, plans);
             if (name != null) {
-                deletion.carryOut(OffsetSelection.ofGroup(name).onAllBrokers(), operations.start(client), evenIfEmpty);
+                deletion.carryOut(OffsetSelection.ofGroup(name).onAllBrokers(), false, operations, evenIfEmpty);
             } else {
-                deletion.carryOut(selection.toDelete(client, terminal), operations.start(client));
+                deletion.carryOut(selection.toDelete(client, terminal), operations);
             }
         }
         return ExitCode.DONE;

@@ -10,8 +10,10 @@ import io.tidemark.client.OffsetSample;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The offsets that positions had at a point in the past.
@@ -60,6 +62,13 @@ public record PastOffsets(PastPoint point, List<OffsetSample> samples, String sh
                 shortfall.isEmpty()
                         ? ""
                         : shortfall + " Positions may be missing, and offsets may be much older than that point.");
+    }
+
+    /** Returns a time at which the positions had at least these offsets, if one is known. */
+    public Optional<Instant> time() {
+        return point instanceof PastPoint.Time at
+                ? Optional.of(at.time())
+                : samples.stream().flatMap(sample -> sample.time().stream()).max(Comparator.naturalOrder());
     }
 
     /** Returns the offsets as positions. */

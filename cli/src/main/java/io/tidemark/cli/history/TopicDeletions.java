@@ -1,7 +1,6 @@
 package io.tidemark.cli.history;
 
-import io.tidemark.cli.exit.CommandFailedException;
-import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.OutputFormat;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.time.PastPoint;
 import io.tidemark.client.Bookmark;
@@ -9,7 +8,6 @@ import io.tidemark.client.History;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.reset.DeletedTopics;
-import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import java.time.Instant;
@@ -41,33 +39,22 @@ public final class TopicDeletions {
     }
 
     /** Reads the deletions after a revision, which is not older than {@code time}. */
-    static TopicDeletions since(History history, Terminal terminal, Instant time, long revision)
+    private static TopicDeletions since(History history, Terminal terminal, Instant time, long revision)
             throws TidemarkException {
         return new TopicDeletions(terminal, DeletedTopics.since(history, time, revision));
     }
 
-    /** Names the deleted topics among positions that are only shown. */
-    public void warn(List<Position> positions) {
-        causes(positions, Position::key).forEach(cause -> terminal.say("Warning: " + cause));
-    }
-
     /**
-     * Returns the targets that are not in a deleted topic, and names the topics of the others.
-     *
-     * @throws CommandFailedException if all targets are in deleted topics
+     * Names the deleted topics among some offsets, and returns the offsets to show. CSV leaves those topics out, because an import of it
+     * could not tell that its offsets are from before the deletion.
      */
-    public <T> List<T> leaveOut(List<T> targets, Function<T, PositionKey> key) throws CommandFailedException {
-        causes(targets, key)
-                .forEach(cause ->
-                        terminal.say("Left out: " + cause + " Reset that topic with --to-earliest or --to-datetime."));
-        List<T> kept = targets.stream()
-                .filter(target -> deleted.deletionOf(key.apply(target)).isEmpty())
+    public <T> List<T> toShow(List<T> offsets, Function<T, PositionKey> key, OutputFormat format) {
+        boolean leavesOut = format == OutputFormat.csv;
+        causes(offsets, key).forEach(cause -> terminal.say((leavesOut ? "Left out: " : "Warning: ") + cause));
+        return offsets.stream()
+                .filter(offset ->
+                        !leavesOut || deleted.deletionOf(key.apply(offset)).isEmpty())
                 .toList();
-        if (kept.isEmpty() && !targets.isEmpty()) {
-            throw new CommandFailedException(
-                    ExitCode.FAILED, "all these offsets are from before their topic was deleted. Nothing was changed.");
-        }
-        return kept;
     }
 
     private <T> List<String> causes(List<T> items, Function<T, PositionKey> key) {

@@ -9,9 +9,10 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.BatchedCommits;
 import io.tidemark.cli.plan.ChangePlan;
-import io.tidemark.cli.plan.ConsumerWarnings;
+import io.tidemark.cli.plan.InvalidPositions;
 import io.tidemark.cli.plan.OperationOptions;
 import io.tidemark.cli.plan.PlanOptions;
+import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.cli.plan.QueueBounds;
 import io.tidemark.cli.plan.ResetPickup;
@@ -26,6 +27,8 @@ import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +70,16 @@ public final class UndoCommand implements Callable<Integer> {
     @Option(names = "--skip-moved", description = "Leave the positions that have moved since the change as they are.")
     private boolean skipMoved;
 
+    @Option(
+            names = {"-b", "--broker"},
+            paramLabel = "BROKER",
+            description =
+                    "Undo the change only on this broker. mqadmin's change has a revision of its own for each broker.")
+    private Optional<String> broker = Optional.empty();
+
+    @Mixin
+    private final InvalidPositions invalid = new InvalidPositions();
+
     @Mixin
     private final IncompleteOption incomplete = new IncompleteOption();
 
@@ -93,16 +106,27 @@ public final class UndoCommand implements Callable<Integer> {
                         undo.obstacle().get());
             }
             describe(undo.entries());
-            HistoryEvent first = undo.entries().get(0);
-            List<PlannedMove> inverse = TopicDeletions.since(client.history(), terminal, first.time(), first.revision())
-                    .leaveOut(undo.inverse(), PlannedMove::key);
+            PositionChoice choice =
+                    new PositionChoice(Optional.empty(), Optional.empty(), servers.brokerInPositions(broker), Set.of());
+            List<PlannedMove> inverse = undo.inverse().stream()
+                    .filter(move -> choice.matches(move.key()))
+                    .toList();
+            if (inverse.isEmpty() && broker.isPresent()) {
+                throw new CommandFailedException(
+                        ExitCode.NOT_FOUND,
+                        "revision " + revision + " has changed nothing on " + broker.get()
+                                + ". 'tidemark offsets history' shows the revision of each broker's part. Nothing was changed.");
+            }
             List<PlannedMove> moves = new PresentOffsets(client, terminal).fromPresent(inverse);
-            ChangePlan plan = ChangePlan.of(moves.stream()
+            Operation undoing = operations.start(client);
+            Operation toCheck = undo.toCheck(broker.isPresent() ? undoing : undoing.onEveryBroker());
+            Terminal explanations = operations.explanations(terminal);
+            ChangePlan whole = ChangePlan.of(moves.stream()
                     .filter(move -> !skipMoved || !undo.movedSince(move))
                     .toList());
-            Operation undoing = operations.start(client);
-            AffectedBrokers brokers = AffectedBrokers.read(client, undoing, AffectedBrokers.Change.UNDO, plan);
-            brokers.report(terminal);
+            ChangePlan plan = whole.keeping(invalid.filter(whole.moves(), toCheck, HistoryEvent.Kind.UNDO, terminal));
+            AffectedBrokers brokers = AffectedBrokers.read(client, toCheck, AffectedBrokers.Change.UNDO, plan);
+            brokers.report(terminal, explanations);
             QueueBounds bounds = new QueueBounds(client, terminal, brokers, plan);
             plans.show(
                     terminal,
@@ -112,24 +136,21 @@ public final class UndoCommand implements Callable<Integer> {
                             new PlanOptions.Column("written", undo::written),
                             new PlanOptions.Column("movedSince", undo::movedSince)));
             if (plan.moves().stream().anyMatch(move -> revertsSkip(move, undo.written(move)))) {
-                terminal.say(
+                explanations.say(
                         "The repeats include any messages that the undone change skipped, which the group has not read yet.");
             }
             reportMoved(
+                    skipMoved ? terminal : explanations,
                     plan,
                     moves.stream()
                             .filter(undo::movedSince)
                             .map(PlannedMove::key)
                             .toList());
-            bounds.warn();
-            new ConsumerWarnings(client, terminal, ConsumerWarnings.Connector.PLAIN).print(brokers, plan, false);
-            if (plans.admits(terminal, brokers.objection(), "Nothing")
-                    && plans.admits(
-                            terminal,
-                            incomplete.objection(terminal, undo.shortfall().orElse("")),
-                            "Nothing")
-                    && !plan.isEmpty()
-                    && plans.approves(terminal)) {
+            bounds.report(explanations);
+            PlanOptions.requireNo(InvalidPositions.objection(brokers, plan), "Nothing");
+            PlanOptions.requireNo(
+                    incomplete.objection(terminal, undo.shortfall().orElse("")), "Nothing");
+            if (!plan.isEmpty() && plans.approves(terminal)) {
                 restore(client, undoing, undo, plan, brokers);
             }
         }
@@ -154,15 +175,15 @@ public final class UndoCommand implements Callable<Integer> {
                 + (first.reason().isEmpty() ? "." : ". Its reason: " + new FreeText(first.reason())));
     }
 
-    private void reportMoved(ChangePlan plan, List<PositionKey> moved) {
+    private void reportMoved(Terminal screen, ChangePlan plan, List<PositionKey> moved) {
         if (!moved.isEmpty()) {
-            terminal.say("Moved since that change: " + ChangePlan.count(moved.size(), "position") + " ("
+            screen.say("Moved since that change: " + ChangePlan.count(moved.size(), "position") + " ("
                     + ChangePlan.names(moved, MOVED_NAMED_MAX) + "). "
                     + (skipMoved
                             ? "The plan leaves them out."
                             : "The undo overwrites them, unless you add --skip-moved."));
         } else if (!plan.isEmpty()) {
-            terminal.say("No position in the plan has moved since that change.");
+            screen.say("No position in the plan has moved since that change.");
         }
     }
 

@@ -77,7 +77,8 @@ final class BootstrapSteps {
             }
             String objection = plan.objection().isEmpty() ? condition.missing(plan) : plan.objection();
             String nothing = plan.finished() ? "Nothing else" : "Nothing";
-            if (plans.admits(terminal, objection, nothing) && plans.approves(terminal)) {
+            PlanOptions.requireNo(objection, nothing);
+            if (plans.approves(terminal)) {
                 String clusterId = bootstrap.carryOut(reason.text());
                 plans.result().applied();
                 terminal.say("Bootstrapped cluster " + clusterId + " with "

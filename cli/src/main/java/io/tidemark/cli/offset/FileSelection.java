@@ -22,13 +22,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Decides which of a file's positions an operator means: the edited ones of an edited export, and otherwise all. */
+/** Decides which of a file's positions an operator means: the edited ones of an export, and otherwise all. */
 final class FileSelection {
 
     private final PositionFile file;
     private final Terminal terminal;
     private final PresentOffsets present;
     private final String clusterId;
+    private boolean hasUsedEdits;
 
     /** @throws CommandFailedException if a spreadsheet has converted a group's name */
     FileSelection(PositionFile file, TidemarkClient client, Terminal terminal)
@@ -43,31 +44,60 @@ final class FileSelection {
     }
 
     /**
-     * Returns those of the selected positions that are meant, and reports what that leaves out.
+     * Returns the moves to those of the selected positions that are meant, and reports what that leaves out.
      *
-     * @param toUseAll the sentence that says how to use the whole file
-     * @throws CommandFailedException if the file was edited, but none of the selected positions
+     * @throws CommandFailedException if the file is an export, but none of the selected positions was edited
      */
-    List<Position> among(List<Position> selected, String toUseAll) throws CommandFailedException {
-        Predicate<Position> isUntouched = position -> file.baseline().isUntouched(clusterId, position);
-        // A mistyped edit must not turn the import of one queue into a restore of all.
-        if (file.rejected().count() == 0 && file.positions().stream().allMatch(isUntouched)) {
-            return selected;
-        }
-        List<Position> edited = selected.stream().filter(isUntouched.negate()).toList();
+    List<PlannedMove> movesAmong(List<Position> selected, boolean wholeFile)
+            throws CommandFailedException, TidemarkException {
+        List<Position> edited = wholeFile
+                ? selected
+                : selected.stream()
+                        .filter(position -> !file.baseline().isUntouched(clusterId, position))
+                        .toList();
         if (edited.size() == selected.size()) {
-            return selected;
-        }
-        if (edited.isEmpty()) {
+            return withoutRetryRewinds(present.movesTo(selected));
+        } else if (edited.isEmpty()) {
             throw new CommandFailedException(
                     ExitCode.FAILED,
-                    "the file is an edited export, so only its edits count, but none of them is valid and selected."
-                            + " Nothing was changed. " + toUseAll);
+                    "the file is an export, so only its edits count, but it has no edit that is valid and selected. Nothing was changed."
+                            + " Check that your edits were saved to this file. To return to every offset in the file, add --whole-file.");
         }
         terminal.say("The file is an edited export. Using " + ChangePlan.count(edited.size(), "edited position")
-                + ", and leaving out " + ChangePlan.count(selected.size() - edited.size(), "untouched position") + ". "
-                + toUseAll);
-        return edited;
+                + ", and leaving out " + ChangePlan.count(selected.size() - edited.size(), "untouched position")
+                + ". To use every offset in the file, add --whole-file.");
+        hasUsedEdits = true;
+        return present.movesTo(edited);
+    }
+
+    /** Whether {@link #movesAmong} has left out untouched positions. */
+    boolean hasUsedEdits() {
+        return hasUsedEdits;
+    }
+
+    /** The replay of a group's topics delivers each message, so a retry topic that went back with them would deliver some again. */
+    private List<PlannedMove> withoutRetryRewinds(List<PlannedMove> moves) {
+        Predicate<PlannedMove> isRewind =
+                move -> move.isBackwards() && RowKey.isOfRetries(move.key().row());
+        if (moves.stream().noneMatch(isRewind)) {
+            return moves;
+        }
+        Set<String> withOwnTopics = moves.stream()
+                .map(move -> move.key().row())
+                .filter(row -> !RowKey.isOfRetries(row))
+                .map(RowKey::group)
+                .collect(Collectors.toSet());
+        List<PlannedMove> kept = moves.stream()
+                .filter(isRewind.and(move ->
+                                withOwnTopics.contains(RowKey.group(move.key().row())))
+                        .negate())
+                .toList();
+        if (kept.size() < moves.size()) {
+            terminal.say("Left out, so that old retries do not come again: "
+                    + ChangePlan.count(moves.size() - kept.size(), "position")
+                    + " of retry and dead-letter topics. To move one back, name it with --topic.");
+        }
+        return kept;
     }
 
     /** Without checksums, only the cluster's groups show that a file's new group 7 was the group 007. */

@@ -61,13 +61,14 @@ final class OffsetsDeleteCommand implements Callable<Integer> {
             if (allBrokers.isDefaulted(names)) {
                 PositionChoice choice = new PositionChoice(names.group(), names.topic(), broker, Set.of());
                 OtherBrokers others = OtherBrokers.read(new PresentOffsets(client, terminal), choice);
-                others.report(terminal, OtherBrokers.INCLUDE);
                 if (!others.substitutes().isEmpty()) {
+                    others.report(terminal, OtherBrokers.INCLUDE);
                     throw new CommandFailedException(
                             ExitCode.NOT_FOUND, "the default broker has no matching position. Nothing was deleted.");
                 }
             }
-            new Deletion(client, terminal, servers, plans).carryOut(selection, operations.start(client), false);
+            new Deletion(client, terminal, servers, plans)
+                    .carryOut(selection, names.broker().isPresent(), operations, false);
         }
         return ExitCode.DONE;
     }

@@ -16,6 +16,7 @@ import io.tidemark.cli.time.PastPoint;
 import io.tidemark.cli.time.PastTimes;
 import io.tidemark.client.GroupDescription;
 import io.tidemark.client.GroupPosition;
+import io.tidemark.client.OffsetSample;
 import io.tidemark.client.ReadOptions;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
@@ -130,9 +131,12 @@ final class OffsetsGetCommand implements Callable<Integer> {
         PastOffsets past;
         try (TidemarkClient client = servers.client()) {
             past = PastOffsets.read(client, names.onAnyBroker(servers, queues), point);
-            TopicDeletions.since(client.history(), terminal, point).warn(past.positions());
+            SampleRows.print(
+                    terminal,
+                    output,
+                    TopicDeletions.since(client.history(), terminal, point)
+                            .toShow(past.samples(), OffsetSample::key, output.format()));
         }
-        SampleRows.print(terminal, output, past.samples());
         terminal.say("These are the last offsets recorded as of " + point + ".");
         if (!past.shortfall().isEmpty()) {
             throw new CommandFailedException(ExitCode.FAILED, past.shortfall());

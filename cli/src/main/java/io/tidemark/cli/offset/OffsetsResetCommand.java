@@ -10,14 +10,15 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.BatchedCommits;
 import io.tidemark.cli.plan.ChangePlan;
-import io.tidemark.cli.plan.ConsumerWarnings;
 import io.tidemark.cli.plan.GroupSelection;
 import io.tidemark.cli.plan.GroupSuggestion;
+import io.tidemark.cli.plan.InvalidPositions;
 import io.tidemark.cli.plan.OperationOptions;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.QueueBounds;
 import io.tidemark.cli.plan.ResetPickup;
 import io.tidemark.cli.plan.UndoAdvice;
+import io.tidemark.client.HistoryEvent.Kind;
 import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Option;
                     + " plug-in passes the reset on to running consumers. The command waits up to 7 s, and says whether the reset was followed, is waiting or was lost, which is a failure."
                     + " The consumers of other brokers need a restart."
                     + " Moves all queues of a topic, or only those in --queue; --all-topics covers all topics. --match and --idle select several groups instead of --group.",
-            "Without --broker, --to-offset and --shift apply to the default broker, or else to the brokers that have a"
+            "Without --broker, a reset reaches every broker that has the topic, or none. --to-offset and --shift then apply to the default broker, or else to the brokers that have a"
                     + " matching position. The other targets apply to all brokers. --to-datetime, --by-duration, --to-earliest and --to-latest ask the brokers,"
                     + " which must be attached through the broker plug-in. They also create the positions of a group that is new to --topic."
         },
@@ -69,7 +70,9 @@ final class OffsetsResetCommand implements Callable<Integer> {
     @Mixin
     private final AllBrokersOption allBrokers = new AllBrokersOption();
 
-    @Option(names = "--all-topics", description = "All topics of the group.")
+    @Option(
+            names = "--all-topics",
+            description = "All topics of the group. Its retry topics move only with --to-latest.")
     private boolean allTopics;
 
     @Option(
@@ -78,6 +81,12 @@ final class OffsetsResetCommand implements Callable<Integer> {
                     "With --as-of: all groups of --topic or --broker. Over about 60,000 positions, the reset takes"
                             + " several batches, and one undo covers them all.")
     private boolean allGroups;
+
+    @Option(names = "--whole-file", description = "With --from-file: also use the untouched positions of an export.")
+    private boolean wholeFile;
+
+    @Mixin
+    private final InvalidPositions invalid = new InvalidPositions();
 
     @Mixin
     private final GroupSelection selection = new GroupSelection();
@@ -114,10 +123,13 @@ final class OffsetsResetCommand implements Callable<Integer> {
                             client,
                             names.onAnyBroker(servers, queues),
                             target.asOf().get()));
-            ResetMoves moves = new ResetMoves(client, terminal, servers, names, queues);
+            Operation operation = operations.start(client);
+            Terminal explanations = operations.explanations(terminal);
+            ResetMoves moves = new ResetMoves(client, terminal, servers, names, queues, operation, explanations);
+            List<PlannedMove> all =
+                    past.isPresent() ? moves.toPast(past.get()) : moves.to(target, allBrokers, brokerAccess, wholeFile);
             // A position whose offset does not change must be held too.
-            ChangePlan plan = ChangePlan.ofEvery(
-                    past.isPresent() ? moves.toPast(past.get()) : moves.to(target, allBrokers, brokerAccess));
+            ChangePlan plan = ChangePlan.ofEvery(invalid.filter(all, moves.toCheck(target), Kind.RESET, terminal));
             if (plan.isEmpty()) {
                 if (names.group().isPresent()) {
                     GroupSuggestion.offer(client, terminal, names.group().get(), names.topic());
@@ -134,29 +146,28 @@ final class OffsetsResetCommand implements Callable<Integer> {
                         "a reset moves at most " + CommitOffsetsBody.POSITIONS_MAX
                                 + " positions at once. Choose fewer with --group, --topic or --broker.");
             }
-            Operation operation = operations.start(client);
-            AffectedBrokers brokers = AffectedBrokers.read(client, operation, AffectedBrokers.Change.RESET, plan);
-            brokers.report(terminal);
+            AffectedBrokers brokers =
+                    AffectedBrokers.read(client, moves.toCheck(target), AffectedBrokers.Change.RESET, plan);
+            brokers.report(terminal, explanations);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
             if (target.inQueue().isEmpty()) {
                 QueueBounds bounds = new QueueBounds(client, terminal, brokers, plan);
                 plans.show(terminal, plan.within(bounds), plan.moves());
-                bounds.warn();
+                bounds.report(explanations);
             } else {
                 plans.show(terminal, plan, plan.moves());
             }
-            new ConsumerWarnings(client, terminal, (address, timeout) -> brokerAccess.open(address, timeout, terminal))
-                    .print(brokers, plan, target.inQueue().isPresent());
             if (!plans.execute()) {
                 target.variation()
                         .ifPresent(why ->
-                                terminal.say("The targets of --execute may differ from this plan: " + why + "."));
+                                explanations.say("The targets of --execute may differ from this plan: " + why + "."));
             }
-            String objection = incomplete.objection(
-                    terminal, past.map(PastOffsets::shortfall).orElse(""));
-            if (plans.admits(terminal, brokers.objection(), "Nothing")
-                    && plans.admits(terminal, objection, "Nothing")
-                    && plans.approves(terminal)) {
+            PlanOptions.requireNo(InvalidPositions.objection(brokers, plan), "Nothing");
+            PlanOptions.requireNo(
+                    incomplete.objection(
+                            terminal, past.map(PastOffsets::shortfall).orElse("")),
+                    "Nothing");
+            if (plans.approves(terminal)) {
                 long revision = reset(client, operation, plan, brokers, undo);
                 plans.result().applied(revision);
                 terminal.say("Reset at revision " + revision + ".");
@@ -181,7 +192,9 @@ final class OffsetsResetCommand implements Callable<Integer> {
     }
 
     private boolean hasSeveralGroups() {
-        return allGroups || selection.isGiven();
+        return allGroups
+                || selection.isGiven()
+                || (target.toBookmark().isPresent() && names.group().isEmpty());
     }
 
     private void requireChoice() {
@@ -200,6 +213,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
             names.requiredGroup();
             names.require(names.topic().isPresent() || allTopics, "--topic or --all-topics is missing");
         }
+        names.require(!wholeFile || target.fromFile().isPresent(), "--whole-file needs --from-file");
         queues.requireTopic(names);
         allBrokers.requireOne(names);
     }

@@ -32,9 +32,9 @@ import picocli.CommandLine.Option;
         name = "set",
         description = {
             "Commits an offset for some queues of a topic.",
-            "The commit is atomic. On a broker with the broker plug-in, it moves running consumers as "
-                    + "'offsets reset' does. It is rejected while consumers commit these offsets directly to Tidemark.",
-            "Without --broker, applies to the default broker, or else to the only broker that has a matching position."
+            "The commit is atomic. It holds the positions, and moves running consumers, as 'offsets reset' does.",
+            "Without --broker, applies to the default broker, or else to the only broker that has a matching position,"
+                    + " and is rejected if another broker has the topic."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark offsets set --group billing --topic orders --queue 0,1 --offset 1000 --execute")
@@ -78,7 +78,9 @@ final class OffsetsSetCommand implements Callable<Integer> {
                 // One offset cannot be right for the queues of several brokers, so ShadowCheck rejects that case.
                 String broker = others.substitutes().size() > 1
                         ? ""
-                        : others.follow(terminal, OtherBrokers.CHOOSE).broker().orElseThrow();
+                        : others.follow(operations.explanations(terminal), OtherBrokers.CHOOSE)
+                                .broker()
+                                .orElseThrow();
                 wanted = positions(broker, topic, group);
             }
             List<PlannedMove> moves = present.movesTo(wanted);
@@ -87,16 +89,18 @@ final class OffsetsSetCommand implements Callable<Integer> {
             }
             ChangePlan plan = ChangePlan.of(moves);
             Operation operation = operations.start(client);
-            AffectedBrokers brokers = AffectedBrokers.read(client, operation, AffectedBrokers.Change.SET, plan);
-            brokers.report(terminal);
+            AffectedBrokers brokers = AffectedBrokers.read(
+                    client, named.isEmpty() ? operation.onEveryBroker() : operation, AffectedBrokers.Change.SET, plan);
+            brokers.report(terminal, operations.explanations(terminal));
             QueueBounds bounds = new QueueBounds(client, terminal, brokers, plan);
-            bounds.warn();
-            GroupSuggestion.offerForNew(client, terminal, plan);
+            bounds.report(operations.explanations(terminal));
+            GroupSuggestion.offerForNew(client, terminal, plan, brokers);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
             if (plans.approves(terminal, plan.within(bounds), brokers)) {
                 long revision = operation.set(plan.wanted());
                 plans.result().applied(revision);
                 terminal.say("Committed at revision " + revision + ".");
+                brokers.reportHold(terminal);
                 undo.print(revision);
                 plans.result().awaited(ResetPickup.await(client, terminal, servers, brokers, plan));
             }

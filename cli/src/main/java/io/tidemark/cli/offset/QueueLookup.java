@@ -40,6 +40,7 @@ final class QueueLookup {
     private final BrokerAccess access;
     private final Servers servers;
     private final Terminal terminal;
+    private final Terminal explanations;
 
     private final List<Position> positions = new ArrayList<>();
     private final List<PositionKey> atStart = new ArrayList<>();
@@ -50,7 +51,14 @@ final class QueueLookup {
     /** The number of messages before the targets in the gained queues. */
     private long skippedInGained;
 
-    QueueLookup(QueueTarget target, BrokerList brokers, BrokerAccess access, Servers servers, Terminal terminal) {
+    QueueLookup(
+            QueueTarget target,
+            BrokerList brokers,
+            BrokerAccess access,
+            Servers servers,
+            Terminal terminal,
+            Terminal explanations) {
+        this.explanations = explanations;
         this.target = target;
         this.brokers = brokers;
         this.access = access;
@@ -83,13 +91,6 @@ final class QueueLookup {
             }
         }
         report();
-        if (!keys.isEmpty() && choice.broker().isEmpty() && choice.topic().isPresent()) {
-            for (BrokerStatus other : brokers.brokers()) {
-                if (other.attached() && !rowsByBroker.containsKey(other)) {
-                    reportIfHasTopic(other, choice.topic().get());
-                }
-            }
-        }
         positions.sort(Comparator.comparing(Position::key));
         return positions;
     }
@@ -153,15 +154,17 @@ final class QueueLookup {
     }
 
     private void report() {
-        warnOutside(
+        reportOutside(
+                terminal,
                 atStart,
                 "The broker may have deleted messages stored since that time, so the target is the queue's start");
-        warnOutside(atEnd, "No message was stored since that time, so the target is the queue's end");
+        reportOutside(explanations, atEnd, "No message was stored since that time, so the target is the queue's end");
         if (!gained.isEmpty()) {
-            terminal.say("The group has no position yet in " + named(gained, "queue") + ". The reset creates them"
-                    + (skippedInGained == 0
-                            ? "."
-                            : ", and also skips " + ChangePlan.count(skippedInGained, "message") + " there."));
+            (skippedInGained == 0 ? explanations : terminal)
+                    .say("The group has no position yet in " + named(gained, "queue") + ". The reset creates them"
+                            + (skippedInGained == 0
+                                    ? "."
+                                    : ", and also skips " + ChangePlan.count(skippedInGained, "message") + " there."));
         }
         if (!unreadable.isEmpty()) {
             terminal.say(
@@ -169,10 +172,9 @@ final class QueueLookup {
         }
     }
 
-    private void warnOutside(List<PositionKey> keys, String consequence) {
+    private static void reportOutside(Terminal screen, List<PositionKey> keys, String consequence) {
         if (!keys.isEmpty()) {
-            terminal.say(
-                    "Warning: the time is outside the queue for " + named(keys, "position") + ". " + consequence + ".");
+            screen.say("The time is outside the queue for " + named(keys, "position") + ". " + consequence + ".");
         }
     }
 
@@ -180,20 +182,18 @@ final class QueueLookup {
         return ChangePlan.count(keys.size(), noun) + " (" + ChangePlan.names(keys, NAMED_MAX) + ")";
     }
 
-    /** Only warns, because the broker may belong to another RocketMQ cluster, which the group does not read. */
-    private void reportIfHasTopic(BrokerStatus broker, String topic) throws IOException {
-        try (BrokerQueues connection = open(broker)) {
-            int readable = connection.readableQueues(topic);
-            if (readable > 0) {
-                terminal.say(
-                        "Warning: " + broker.name() + " also has " + topic + ", but the group has no position there."
-                                + " To reset those queues too, run the command again with --broker " + broker.name()
-                                + " --queue 0" + (readable == 1 ? "" : "-" + (readable - 1)) + ".");
-            }
-        } catch (TidemarkException | CommandFailedException e) {
-            terminal.say("Could not check whether " + broker.name() + " also has " + topic + ": "
-                    + new FreeText(String.valueOf(e.getMessage())));
-        }
+    /** Whether the broker of each of these positions has a claim. */
+    boolean knowsBrokersOf(List<PositionKey> keys) {
+        return keys.stream()
+                .map(key -> RowKey.broker(key.row()))
+                .distinct()
+                .allMatch(name -> listed(name).isPresent());
+    }
+
+    private Optional<BrokerStatus> listed(String name) {
+        return brokers.brokers().stream()
+                .filter(listed -> name.equals(listed.defaultBroker() ? "" : listed.name()))
+                .findFirst();
     }
 
     private BrokerQueues open(BrokerStatus broker) throws TidemarkException, CommandFailedException, IOException {
@@ -201,9 +201,7 @@ final class QueueLookup {
     }
 
     private BrokerStatus attached(String name) throws CommandFailedException {
-        Optional<BrokerStatus> broker = brokers.brokers().stream()
-                .filter(listed -> name.equals(listed.defaultBroker() ? "" : listed.name()))
-                .findFirst();
+        Optional<BrokerStatus> broker = listed(name);
         if (broker.isPresent() && broker.get().attached()) {
             return broker.get();
         }

@@ -8,26 +8,32 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.file.PositionFile;
 import io.tidemark.cli.file.PositionFileReader;
 import io.tidemark.cli.history.PastOffsets;
-import io.tidemark.cli.history.TopicDeletions;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
-import io.tidemark.cli.plan.GroupSuggestion;
+import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.client.Bookmark;
 import io.tidemark.client.GroupPosition;
+import io.tidemark.client.HistoryEvent.Kind;
+import io.tidemark.client.Objection;
+import io.tidemark.client.Operation;
 import io.tidemark.client.PositionLag;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.client.reset.PlanCheck;
 import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Turns a reset's target into the moves of the selected positions, and reports what it leaves out. */
@@ -41,8 +47,21 @@ final class ResetMoves {
     private final NameOptions names;
     private final QueueOption queues;
     private final PresentOffsets present;
+    private final Terminal explanations;
 
-    ResetMoves(TidemarkClient client, Terminal terminal, Servers servers, NameOptions names, QueueOption queues) {
+    /** The operation with which to check the moves. It learns the time of offsets from the past. */
+    private Operation toCheck;
+
+    ResetMoves(
+            TidemarkClient client,
+            Terminal terminal,
+            Servers servers,
+            NameOptions names,
+            QueueOption queues,
+            Operation operation,
+            Terminal explanations) {
+        this.explanations = explanations;
+        this.toCheck = operation;
         this.client = client;
         this.terminal = terminal;
         this.servers = servers;
@@ -51,42 +70,70 @@ final class ResetMoves {
         this.present = new PresentOffsets(client, terminal);
     }
 
+    /** Returns the operation with which to check the moves that were planned. A file names its positions, so it need not reach other brokers. */
+    Operation toCheck(ResetTarget target) {
+        return choiceOf(Optional.empty())
+                .toCheck(
+                        toCheck, names.broker().isPresent() || target.fromFile().isPresent());
+    }
+
     /** Plans any target but {@code --as-of}. */
-    List<PlannedMove> to(ResetTarget target, AllBrokersOption allBrokers, BrokerAccess access)
+    List<PlannedMove> to(ResetTarget target, AllBrokersOption allBrokers, BrokerAccess access, boolean wholeFile)
             throws TidemarkException, CommandFailedException, IOException {
-        Optional<QueueTarget> inQueue = target.inQueue();
-        if (inQueue.isPresent()) {
-            return inQueues(inQueue.get(), access);
+        if (target.inQueue().isPresent()) {
+            return withoutRetries(inQueues(target, access), move -> target.isLatest() && move.changes());
         }
         if (target.toBookmark().isPresent()) {
             return toBookmark(target.toBookmark().get());
         }
         if (target.fromFile().isPresent()) {
-            return toFile(target.fromFile().get());
+            return toFile(target.fromFile().get(), wholeFile);
         }
         PositionChoice choice = choiceOf(allBrokers.chosen(names, servers));
-        if (!allBrokers.isDefaulted(names)) {
-            return toNumber(target, choice);
+        boolean isDefaulted = allBrokers.isDefaulted(names);
+        List<PlannedMove> moves = withoutRetries(
+                toNumber(
+                        target,
+                        isDefaulted
+                                ? OtherBrokers.read(present, choice).follow(explanations, OtherBrokers.INCLUDE)
+                                : choice),
+                any -> false);
+        if (isDefaulted) {
+            ShadowCheck.require(moves, present, servers, true);
         }
-        List<PlannedMove> moves =
-                toNumber(target, OtherBrokers.read(present, choice).follow(terminal, OtherBrokers.INCLUDE));
-        ShadowCheck.require(moves, present, servers, true);
         return moves;
     }
 
+    /**
+     * Leaves out the retry and dead-letter topics, unless {@code --topic} names one. A replay delivers the originals of their messages, so
+     * moving them back would deliver those messages again, and moving them forward would drop failed messages.
+     *
+     * @param isKept selects the moves of those topics that are meant all the same
+     */
+    private List<PlannedMove> withoutRetries(List<PlannedMove> moves, Predicate<PlannedMove> isKept) {
+        List<PlannedMove> kept = moves.stream()
+                .filter(move -> isNamed(move.key()) || isKept.test(move))
+                .toList();
+        if (kept.size() < moves.size()) {
+            explanations.say("Retry and dead-letter topics keep their offsets. To move one, name it with --topic.");
+        }
+        return kept;
+    }
+
+    private boolean isNamed(PositionKey key) {
+        return names.topic().isPresent() || !RowKey.isOfRetries(key.row());
+    }
+
     List<PlannedMove> toPast(PastOffsets past) throws TidemarkException, CommandFailedException {
-        terminal.say("The targets are the last offsets recorded as of " + past.point() + ".");
-        return toSaved(
-                names.onAnyBroker(servers, queues),
-                past.positions(),
-                TopicDeletions.since(client.history(), terminal, past.point()));
+        explanations.say("The targets are the last offsets recorded as of " + past.point() + ".");
+        return toSaved(names.onAnyBroker(servers, queues), past.positions(), past.time());
     }
 
     private List<PlannedMove> toBookmark(String name) throws TidemarkException, CommandFailedException {
         Bookmark bookmark = SavedPositions.find(client, name, names.group());
         PositionChoice choice = names.onAnyBroker(servers, queues);
         List<Position> saved = SavedPositions.read(client, bookmark, choice);
-        terminal.say("The targets are the offsets of " + bookmark.group().orElse("all groups")
+        explanations.say("The targets are the offsets of " + bookmark.group().orElse("all groups")
                 + " that were bookmarked at " + bookmark.time() + ".");
         return toSaved(
                 new PositionChoice(
@@ -96,43 +143,54 @@ final class ResetMoves {
                         choice.queues(),
                         choice.among()),
                 saved,
-                TopicDeletions.since(client.history(), terminal, bookmark));
+                Optional.of(bookmark.time()));
     }
 
     /** Plans a return to earlier offsets. A position without an earlier offset is reported and left as it is. */
-    private List<PlannedMove> toSaved(PositionChoice choice, List<Position> saved, TopicDeletions deleted)
-            throws TidemarkException, CommandFailedException {
+    private List<PlannedMove> toSaved(PositionChoice choice, List<Position> saved, Optional<Instant> time)
+            throws TidemarkException {
+        toCheck = time.map(toCheck::withOffsetsAsOf).orElse(toCheck);
         Set<PositionKey> known = saved.stream().map(Position::key).collect(Collectors.toSet());
         List<PositionKey> left = present.chosen(choice).stream()
                 .map(GroupPosition::key)
-                .filter(key -> !known.contains(key))
+                .filter(key -> !known.contains(key) && isNamed(key))
                 .toList();
         if (!left.isEmpty()) {
             terminal.say("Left out, because no offset is recorded for that point: "
                     + ChangePlan.count(left.size(), "position") + " (" + ChangePlan.names(left, LEFT_NAMED_MAX) + ").");
         }
-        return present.movesTo(deleted.leaveOut(saved, Position::key));
+        // A group without an offset in its retry topic would get all old retries again.
+        return withoutRetries(present.movesTo(saved), PlannedMove::isNew);
     }
 
-    private List<PlannedMove> inQueues(QueueTarget inQueue, BrokerAccess access)
+    private List<PlannedMove> inQueues(ResetTarget target, BrokerAccess access)
             throws TidemarkException, CommandFailedException, IOException {
+        QueueTarget inQueue = target.inQueue().orElseThrow();
         PositionChoice choice = names.onAnyBroker(servers, queues);
         // The group's other queues show which brokers have the topic.
         List<PositionKey> keys = namesEachQueue(choice)
                 ? namedQueues(choice)
                 : present.chosen(names.on(choice.broker(), Set.of())).stream()
                         .map(GroupPosition::key)
+                        .filter(key -> target.isLatest() || isNamed(key))
                         .toList();
-        if (keys.isEmpty() && choice.topic().isPresent() && choice.group().isPresent()) {
-            GroupSuggestion.offer(client, terminal, choice.group().get(), choice.topic());
+        QueueLookup lookup = new QueueLookup(inQueue, client.listBrokers(), access, servers, terminal, explanations);
+        if (!lookup.knowsBrokersOf(keys)) {
+            // No target can be looked up there, but the nodes know why, and how to change the other brokers.
+            List<PlannedMove> anywhere =
+                    keys.stream().map(key -> new PlannedMove(key, null, 0L)).toList();
+            PlanOptions.requireNo(
+                    PlanCheck.objection(toCheck(target), Kind.RESET, anywhere)
+                            .map(Objection::reason)
+                            .orElse(""),
+                    "Nothing");
         }
-        QueueLookup lookup = new QueueLookup(inQueue, client.listBrokers(), access, servers, terminal);
         List<Position> wanted =
                 keys.isEmpty() && choice.topic().isPresent() && choice.group().isPresent()
                         ? lookup.resolveFirst(choice)
                         : lookup.resolve(keys, choice);
         if (!wanted.isEmpty()) {
-            terminal.say("The target is " + inQueue.meaning() + ".");
+            explanations.say("The target is " + inQueue.meaning() + ".");
         }
         return present.movesTo(wanted);
     }
@@ -151,18 +209,16 @@ final class ResetMoves {
                 .toList();
     }
 
-    private List<PlannedMove> toFile(Path path) throws TidemarkException, CommandFailedException, IOException {
+    private List<PlannedMove> toFile(Path path, boolean wholeFile)
+            throws TidemarkException, CommandFailedException, IOException {
         // Without --broker, the file's positions on all brokers are selected.
         PositionChoice choice = choiceOf(names.namedBroker(servers));
         PositionFile file = read(path);
         List<Position> selected = file.positions().stream()
                 .filter(position -> choice.matches(position.key()))
                 .toList();
-        List<PlannedMove> moves = present.movesTo(
-                new FileSelection(file, client, terminal)
-                        .among(
-                                selected,
-                                "To use every offset in the file, run 'tidemark offsets import' with --reset and --whole-file."));
+        toCheck = file.toCheck(toCheck);
+        List<PlannedMove> moves = new FileSelection(file, client, terminal).movesAmong(selected, wholeFile);
         if (!file.namesBrokers() && names.broker().isEmpty()) {
             ShadowCheck.require(moves, present, servers, true);
             terminal.say(path + " names no brokers, so it applies to the default broker only."

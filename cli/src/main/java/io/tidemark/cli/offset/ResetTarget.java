@@ -101,6 +101,10 @@ final class ResetTarget {
         return toLatest ? Optional.of("it also skips the messages that arrive until then") : Optional.empty();
     }
 
+    boolean isLatest() {
+        return toLatest;
+    }
+
     Optional<Path> fromFile() {
         return Optional.ofNullable(fromFile);
     }

@@ -3,7 +3,6 @@ package io.tidemark.cli.offset;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.client.NoPermissionException;
@@ -78,18 +77,6 @@ final class ShadowCheck {
         if (shadowed.isPresent()) {
             throw rejection(shadowed.get(), servers);
         }
-    }
-
-    /** Only warns, because an import is also the way to move a broker's positions to the default broker. */
-    static void warn(List<PlannedMove> moves, PresentOffsets present, Terminal terminal) throws TidemarkException {
-        Optional<String> problem;
-        try {
-            problem = find(moves, present);
-        } catch (NoPermissionException e) {
-            problem = Optional.of(unchecked(e));
-        }
-        problem.ifPresent(text -> terminal.say("Warning: " + text
-                + ". If the offsets are not the default broker's, name their broker with --broker."));
     }
 
     private static String unchecked(NoPermissionException denial) {

@@ -1,6 +1,5 @@
 package io.tidemark.cli.plan;
 
-import io.tidemark.cli.connect.SiteReading;
 import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerStatus;
@@ -9,16 +8,13 @@ import io.tidemark.client.Objection;
 import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.client.reset.PlannedMove;
+import io.tidemark.client.reset.PlanCheck;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.text.Words;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -54,19 +50,14 @@ public final class AffectedBrokers {
     /** The brokers in the plan, by their names in position keys. */
     private final Set<String> planned;
 
-    private final Optional<String> leftOut;
     private final Change change;
     private final Optional<Objection> objection;
 
     private AffectedBrokers(
-            List<BrokerStatus> claimed,
-            Set<String> planned,
-            Optional<String> leftOut,
-            Change change,
-            Optional<Objection> objection) {
+            List<BrokerStatus> claimed, Set<String> planned, Change change, Optional<Objection> objection) {
         this.change = change;
         this.objection = objection;
-        this.leftOut = leftOut;
+
         this.withPlugin = claimed.stream()
                 .filter(broker -> planned.contains(keyName(broker)))
                 .toList();
@@ -80,24 +71,19 @@ public final class AffectedBrokers {
                 .map(move -> RowKey.broker(move.key().row()))
                 .collect(Collectors.toSet());
         List<BrokerStatus> claimed = client.listBrokers().brokers();
-        return new AffectedBrokers(
-                claimed,
-                planned,
-                claimed.isEmpty() ? Optional.empty() : SiteReading.leftOut(client),
-                change,
-                PlanCheck.objection(operation, change.kind, plan));
+        return new AffectedBrokers(claimed, planned, change, PlanCheck.objection(operation, change.kind, plan.moves()));
     }
 
     private static String keyName(BrokerStatus broker) {
         return broker.defaultBroker() ? "" : broker.name();
     }
 
-    /** Returns the planned positions whose broker, topic, queue or group the site lacks. */
+    /** Returns the planned positions that the nodes would reject. */
     public List<PositionKey> lacking() {
         return objection.map(Objection::lacking).orElse(List.of());
     }
 
-    /** Returns why the nodes would reject the plan, for {@link PlanOptions#admits}, or "". */
+    /** Returns why the nodes would reject the plan, for {@link PlanOptions#requireNo}, or "". */
     public String objection() {
         return objection.map(found -> new FreeText(found.reason()).toString()).orElse("");
     }
@@ -129,32 +115,17 @@ public final class AffectedBrokers {
                 .toList();
     }
 
-    /** Returns one attached broker for each group whose offsets a plan sets there. A consumer registers with all brokers of its topics. */
-    Map<String, BrokerStatus> attachedByGroup(ChangePlan plan) {
-        Map<String, BrokerStatus> attached = new HashMap<>();
-        withPlugin.stream().filter(BrokerStatus::attached).forEach(broker -> attached.put(keyName(broker), broker));
-        Map<String, BrokerStatus> byGroup = new TreeMap<>();
-        for (PlannedMove move : plan.moves()) {
-            BrokerStatus broker = attached.get(RowKey.broker(move.key().row()));
-            if (broker != null && move.to() != null) {
-                byGroup.putIfAbsent(RowKey.group(move.key().row()), broker);
-            }
-        }
-        return byGroup;
-    }
-
     /** Prints when and how the change reaches the brokers that use the plug-in, unless the plan has an objection. */
-    public void report(Terminal terminal) {
+    public void report(Terminal terminal, Terminal explanations) {
         if (!objection().isEmpty()) {
             return;
         }
-        report(terminal, "Attached", BrokerStatus::attached, change.effect);
+        report(explanations, "Attached", BrokerStatus::attached, change.effect);
         report(
                 terminal,
                 "Detached",
                 broker -> !broker.attached(),
                 "A detached broker gets the change only when it attaches again.");
-        leftOut.ifPresent(terminal::say);
     }
 
     private void report(Terminal terminal, String label, Predicate<BrokerStatus> chosen, String effect) {

@@ -5,9 +5,6 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerStatus;
-import io.tidemark.client.GroupPosition;
-import io.tidemark.client.HeldException;
-import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.Operation;
 import io.tidemark.client.OutcomeUnknownException;
 import io.tidemark.client.TidemarkClient;
@@ -16,10 +13,8 @@ import io.tidemark.client.reset.Batches;
 import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.client.reset.Resets;
 import io.tidemark.core.offset.Position;
-import io.tidemark.core.offset.PositionKey;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,7 +39,7 @@ public final class BatchedCommits {
     private final boolean reset;
     private final ChangeResult result;
 
-    /** @param reset whether each batch is a reset, which overrides held positions and holds what it writes */
+    /** @param reset whether the history records each batch as a reset, and not as an import */
     public BatchedCommits(
             TidemarkClient client,
             Terminal terminal,
@@ -66,17 +61,11 @@ public final class BatchedCommits {
      * @param committed how many were committed
      * @param revision the last batch's revision, or 0 if there was none
      * @param overtaken how many were skipped because their consumers had advanced past them
-     * @param held the positions that were skipped because a reset holds them
      */
-    public record Result(int committed, long revision, int overtaken, List<PositionKey> held) {
-
-        public Result {
-            held = List.copyOf(held);
-        }
-    }
+    public record Result(int committed, long revision, int overtaken) {}
 
     /**
-     * Commits the moves. Skips held positions, and positions that would now move backwards although the plan did not
+     * Commits the moves. Skips positions that would now move backwards although the plan did not
      * show that. The second check runs right before each batch, because consumers may advance during earlier batches.
      *
      * @throws CommandFailedException if a batch fails after others were committed, or an attached broker does not
@@ -93,19 +82,17 @@ public final class BatchedCommits {
         return commit(moves, brokers, false);
     }
 
-    private Result commit(List<PlannedMove> planned, AffectedBrokers brokers, boolean skipOvertaken)
+    private Result commit(List<PlannedMove> moves, AffectedBrokers brokers, boolean skipOvertaken)
             throws TidemarkException, CommandFailedException, InterruptedException {
-        List<PlannedMove> moves = new ArrayList<>(planned);
-        boolean knowsHolds = false;
+
         long revision = 0;
         int committed = 0;
         int done = 0;
         int recorded = 0;
-        int awaited = -1;
-        int positionsMax = Batches.POSITIONS_MAX;
+
         Set<String> attached = brokers.attachedNames();
         long startNanos = System.nanoTime();
-        List<PositionKey> held = new ArrayList<>();
+
         try (Progress progress = new Progress(terminal, "committing", moves.size())) {
             while (done < moves.size()) {
                 if (committed - recorded >= UNRECORDED_POSITIONS_MAX) {
@@ -113,67 +100,31 @@ public final class BatchedCommits {
                     recorded = committed;
                 }
                 Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-                int positions = Math.min(positionsMax, Batches.importPositions(committed, elapsed));
+                int positions = Batches.importPositions(committed, elapsed);
                 if (!attached.isEmpty()) {
                     positions = Math.min(positions, BrokerBacklog.BATCH_POSITIONS_MAX);
-                    if (awaited < committed) {
-                        awaitBrokers(attached, committed, planned.size(), revision);
-                        awaited = committed;
-                    }
+                    awaitBrokers(attached, committed, moves.size(), revision);
                 }
                 List<PlannedMove> batch = Batches.next(moves, done, positions);
                 List<Position> wanted = skipOvertaken
                         ? asPlanned(batch)
                         : batch.stream().map(PlannedMove::wanted).toList();
-                try {
-                    if (!wanted.isEmpty()) {
-                        revision = reset ? operation.reset(wanted).revision() : operation.importPositions(wanted);
-                        result.applied(wanted.stream().map(Position::key), revision);
-                    }
-                    committed += wanted.size();
-                    positionsMax = Math.min(Batches.POSITIONS_MAX, 2 * positionsMax);
-                } catch (HeldException e) {
-                    if (!knowsHolds) {
-                        knowsHolds = true;
-                        held.addAll(removeHeld(moves.subList(done, moves.size()), brokers));
-                        progress.advance(held.size());
-                        continue;
-                    }
-                    // The hold is new, or could not be read. The response does not identify it, so halve the batch
-                    // until it is isolated.
-                    if (batch.size() > 1) {
-                        positionsMax = batch.size() / 2;
-                        continue;
-                    }
-                    held.add(batch.get(0).key());
+                if (!wanted.isEmpty()) {
+                    revision = reset ? operation.reset(wanted).revision() : operation.importPositions(wanted);
+                    result.applied(wanted.stream().map(Position::key), revision);
                 }
+                committed += wanted.size();
                 done += batch.size();
                 progress.advance(batch.size());
             }
-            return new Result(committed, revision, planned.size() - committed - held.size(), held);
+            return new Result(committed, revision, moves.size() - committed);
         } catch (TidemarkException e) {
             if (committed == 0) {
                 throw e;
             }
             undo.print(revision);
-            throw partialFailure(committed, planned.size(), e);
+            throw partialFailure(committed, moves.size(), e);
         }
-    }
-
-    /** Removes the moves that a node would reject for their holds, and returns their positions. {@link WaitingResets} covers the other brokers. */
-    private List<PositionKey> removeHeld(List<PlannedMove> moves, AffectedBrokers brokers) throws TidemarkException {
-        List<PositionKey> keys = moves.stream()
-                .filter(move -> !move.isNew() && !brokers.hasPlugin(move.key()))
-                .map(PlannedMove::key)
-                .toList();
-        Set<PositionKey> held = new HashSet<>();
-        try {
-            new PresentOffsets(client, terminal).find(keys, GroupPosition::held).forEach(at -> held.add(at.key()));
-        } catch (NoPermissionException e) {
-            terminal.say("The held positions must be found one by one, which is slow: " + e.getMessage());
-        }
-        moves.removeIf(move -> held.contains(move.key()));
-        return held.stream().sorted().toList();
     }
 
     /** Returns the error for a batch that failed after other batches were committed. */

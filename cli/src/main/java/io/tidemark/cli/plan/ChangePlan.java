@@ -47,6 +47,11 @@ public final class ChangePlan {
                 moves, moves.stream().filter(move -> !move.changes()).count());
     }
 
+    /** Returns the same plan with only some of its moves, all of which change their offsets. */
+    public ChangePlan keeping(List<PlannedMove> kept) {
+        return kept.size() == moves.size() ? this : new ChangePlan(kept, unchanged);
+    }
+
     /** Returns the same plan, which counts only the messages that its queues have. */
     public ChangePlan within(QueueBounds bounds) {
         return new ChangePlan(moves, unchanged, bounds::messages, passes);

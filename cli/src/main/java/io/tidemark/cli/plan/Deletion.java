@@ -49,13 +49,16 @@ public final class Deletion {
      *
      * @param evenIfEmpty whether to send the request although no position matches, which removes a whole group's claims
      */
-    public void carryOut(OffsetSelection selection, Operation operation, boolean evenIfEmpty)
+    public void carryOut(
+            OffsetSelection selection, boolean namesBroker, OperationOptions operations, boolean evenIfEmpty)
             throws TidemarkException, CommandFailedException, IOException {
         Optional<String> broker = selection.allBrokers() ? Optional.empty() : selection.broker();
         PositionChoice choice = new PositionChoice(selection.group(), selection.topic(), broker, Set.of());
         ChangePlan plan = plan(choice);
-        AffectedBrokers brokers = AffectedBrokers.read(client, operation, AffectedBrokers.Change.DELETE, plan);
-        brokers.report(terminal);
+        Operation operation = operations.start(client).onItsBrokers();
+        AffectedBrokers brokers = AffectedBrokers.read(
+                client, choice.toCheck(operation, namesBroker), AffectedBrokers.Change.DELETE, plan);
+        brokers.report(terminal, operations.explanations(terminal));
         UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
         if (plan.isEmpty() && selection.group().isPresent()) {
             GroupSuggestion.offer(client, terminal, selection.group().get(), selection.topic());
@@ -80,12 +83,14 @@ public final class Deletion {
     }
 
     /** Prints the positions of several groups, and deletes them as one operation if {@code --execute} was given. */
-    public void carryOut(Set<String> groups, Operation operation)
+    public void carryOut(Set<String> groups, OperationOptions operations)
             throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         ChangePlan plan = plan(new PositionChoice(
                 Optional.empty(), Optional.empty(), Optional.empty(), Set.of(), Optional.of(groups)));
-        AffectedBrokers brokers = AffectedBrokers.read(client, operation, AffectedBrokers.Change.DELETE, plan);
-        brokers.report(terminal);
+        Operation operation = operations.start(client).onItsBrokers();
+        AffectedBrokers brokers =
+                AffectedBrokers.read(client, operation.onEveryBrokerOfItsGroups(), AffectedBrokers.Change.DELETE, plan);
+        brokers.report(terminal, operations.explanations(terminal));
         UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
         terminal.say("Selected " + ChangePlan.count(groups.size(), "group") + ".");
         if (plans.approves(terminal, plan, brokers)) {

@@ -17,10 +17,10 @@ public final class GroupSuggestion {
 
     private GroupSuggestion() {}
 
-    /** Prints a suggestion for each row to which a plan adds a position. A failed check never prevents the change. */
-    public static void offerForNew(TidemarkClient client, Terminal terminal, ChangePlan plan) {
+    /** Prints a suggestion for each new row on a broker without the plug-in, whose names no node knows. A failed check prevents nothing. */
+    public static void offerForNew(TidemarkClient client, Terminal terminal, ChangePlan plan, AffectedBrokers brokers) {
         List<String> rows = plan.moves().stream()
-                .filter(move -> move.from() == null)
+                .filter(move -> move.from() == null && !brokers.hasPlugin(move.key()))
                 .map(move -> move.key().row())
                 .distinct()
                 .limit(NEW_ROWS_MAX + 1)

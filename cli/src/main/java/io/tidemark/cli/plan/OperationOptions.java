@@ -1,7 +1,10 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkClient;
+import java.io.PrintWriter;
+import java.io.Writer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -18,9 +21,28 @@ public final class OperationOptions {
                             + " change that mqadmin makes to the same queue meanwhile, unless the broker restarts after that.")
     private boolean queueIfAbsent;
 
+    @Option(
+            names = "--risk-skips-or-repeats",
+            description =
+                    "Move a group although it has connected pull, lite pull or broadcasting consumers. They may skip a replay, or get it twice.")
+    private boolean risks;
+
+    @Option(
+            names = "--explain",
+            description = "Also say how the plan was made, and how the change reaches the consumers.")
+    private boolean explains;
+
     /** Starts the command's operation. Sends nothing. */
     public Operation start(TidemarkClient client) {
         Operation operation = client.operation(reason.text());
+        operation = risks ? operation.riskSkipsOrRepeats() : operation;
         return queueIfAbsent ? operation.queueIfAbsent() : operation;
+    }
+
+    /** Returns where to print what only {@code --explain} shows. */
+    public Terminal explanations(Terminal terminal) {
+        return explains
+                ? terminal
+                : new Terminal(terminal.out(), new PrintWriter(Writer.nullWriter()), false, terminal.environment());
     }
 }

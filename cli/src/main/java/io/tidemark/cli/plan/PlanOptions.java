@@ -65,11 +65,12 @@ public final class PlanOptions {
         }
     }
 
-    /** Prints a plan and returns whether to execute it. Handles its brokers' objection like {@link #admits}. */
+    /** Prints a plan and returns whether to execute it. Handles its brokers' objection like {@link #requireNo}. */
     public boolean approves(Terminal terminal, ChangePlan plan, AffectedBrokers brokers)
             throws IOException, CommandFailedException {
         show(terminal, plan, plan.moves());
-        return !plan.isEmpty() && admits(terminal, brokers.objection(), "Nothing") && approves(terminal);
+        requireNo(brokers.objection(), "Nothing");
+        return !plan.isEmpty() && approves(terminal);
     }
 
     /**
@@ -103,29 +104,21 @@ public final class PlanOptions {
             terminal.say(String.format(
                     Locale.ROOT, "and %,d more, which --output csv or json shows.", shown.size() - ROWS_MAX));
         }
-        terminal.say(plan.summary() + ".");
-        plan.effectOnMessages().ifPresent(terminal::say);
-        if (plan.isEmpty()) {
-            terminal.say("There is nothing to change.");
-        }
+        terminal.say(
+                plan.summary() + "." + plan.effectOnMessages().map(" "::concat).orElse("")
+                        + (plan.isEmpty() ? " There is nothing to change." : ""));
     }
 
     /**
-     * Returns whether the plan has no objection. A dry run prints the objection instead of failing.
+     * Fails if the plan has an objection, also in a dry run, so that a script's dry run passes only if its change would.
      *
      * @param objection why the plan cannot be executed and the remedy, or ""
      * @param nothing the message's subject: "Nothing", or "Nothing else" if a change was already reported
-     * @throws CommandFailedException if there is an objection and {@code --execute} was given
      */
-    public boolean admits(Terminal terminal, String objection, String nothing) throws CommandFailedException {
-        if (objection.isEmpty()) {
-            return true;
-        }
-        if (execute) {
+    public static void requireNo(String objection, String nothing) throws CommandFailedException {
+        if (!objection.isEmpty()) {
             throw new CommandFailedException(ExitCode.FAILED, nothing + " was changed: " + objection);
         }
-        terminal.say(nothing + " was changed: this is the plan. With --execute it will be rejected: " + objection);
-        return false;
     }
 
     /** Returns whether to execute the printed plan, and prints a notice in a dry run. */

@@ -1,6 +1,7 @@
 package io.tidemark.cli.plan;
 
 import io.tidemark.client.GroupPosition;
+import io.tidemark.client.Operation;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import java.util.List;
@@ -40,6 +41,13 @@ public record PositionChoice(
     /** Returns the same filter for another broker, or for all brokers. */
     public PositionChoice withBroker(Optional<String> other) {
         return new PositionChoice(group, topic, other, queues, among);
+    }
+
+    /** Returns the operation with which to check a change of these positions. Without {@code --broker}, it must reach every broker. */
+    public Operation toCheck(Operation operation, boolean namesBroker) {
+        return namesBroker
+                ? operation
+                : topic.isPresent() ? operation.onEveryBroker() : operation.onEveryBrokerOfItsGroups();
     }
 
     /** Returns the positions that match. */

@@ -5,18 +5,15 @@ import io.tidemark.client.PositionLag;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.reset.PlannedMove;
-import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Warns of planned offsets that are outside their queues, or before what consumers have read, going by the latest reports of the attached brokers. */
+/** Counts the messages that planned moves skip or repeat, going by the latest reports of the attached brokers. */
 public final class QueueBounds {
 
     /** Each group costs one read. */
@@ -42,7 +39,8 @@ public final class QueueBounds {
                         .forEach(position -> queues.put(position.key(), position));
             }
         } catch (TidemarkException e) {
-            terminal.say("Could not check that the offsets are inside their queues: " + e.getMessage());
+            terminal.say("The counts of messages come from the offsets alone, because the queues could not be read:  "
+                    + e.getMessage());
         }
     }
 
@@ -66,33 +64,24 @@ public final class QueueBounds {
         return Math.max(queue.queueEnd().orElseThrow(), queue.held() ? 0 : queue.offset());
     }
 
-    public void warn() {
-        List<String> warnings = new ArrayList<>();
-        List<PositionKey> unchecked = new ArrayList<>();
-        for (PlannedMove move : moves) {
-            PositionLag queue = queues.get(move.key());
-            if (queue == null) {
-                unchecked.add(move.key());
-            } else {
-                warning(move.wanted(), queue).ifPresent(warnings::add);
-            }
-        }
-        warnings.stream().limit(NAMED_MAX).forEach(terminal::say);
-        if (warnings.size() > NAMED_MAX) {
+    /** Names the messages that a replay cannot deliver any more, and explains those that it delivers besides. */
+    public void report(Terminal explanations) {
+        List<PositionKey> expired = moves.stream()
+                .filter(move -> isBeforeStart(move, queues.get(move.key())))
+                .map(PlannedMove::key)
+                .toList();
+        if (!expired.isEmpty()) {
             terminal.say(
-                    "Warning: " + ChangePlan.count(warnings.size(), "offset") + " in all are outside their queues.");
+                    "The broker has deleted the messages at the new offset, so the group continues at the queue's start: "
+                            + ChangePlan.count(expired.size(), "position") + " (" + ChangePlan.names(expired, NAMED_MAX)
+                            + ").");
         }
         long repeats = moves.stream()
                 .mapToLong(move -> furtherRepeats(move, queues.get(move.key())))
                 .sum();
         if (repeats > 0) {
-            terminal.say("Running consumers have read " + ChangePlan.count(repeats, "message")
+            explanations.say("Running consumers have read " + ChangePlan.count(repeats, "message")
                     + " after the new offsets that they have not committed. They get those again, too.");
-        }
-        if (!unchecked.isEmpty()) {
-            terminal.say("Not checked against the queue's start and end, which are unknown: "
-                    + ChangePlan.count(unchecked.size(), "position") + " (" + ChangePlan.names(unchecked, NAMED_MAX)
-                    + ").");
         }
     }
 
@@ -114,17 +103,7 @@ public final class QueueBounds {
                 .toList();
     }
 
-    private static Optional<String> warning(Position target, PositionLag queue) {
-        String subject = "Warning: offset " + target.offset() + " of " + ChangePlan.name(target.key());
-        long start = queue.queueStart().orElse(0L);
-        long end = end(queue);
-        if (target.offset() < start) {
-            return Optional.of(subject + " is before the queue's start, " + start
-                    + ". The broker has deleted the messages in between.");
-        } else if (target.offset() > end) {
-            return Optional.of(subject + " is past the queue's end, " + end + " at the broker's last report."
-                    + " The broker lowers such an offset to the end, which skips all unread messages.");
-        }
-        return Optional.empty();
+    private static boolean isBeforeStart(PlannedMove move, @Nullable PositionLag queue) {
+        return queue != null && move.wanted().offset() < queue.queueStart().orElse(0L);
     }
 }

@@ -102,7 +102,8 @@ public final class ResetPickup {
                                 position.resetObservation().orElse(null),
                                 position.resetTarget().orElse(null),
                                 position.resetFrom().orElse(null),
-                                position.resetConsumerOffset().orElse(null))));
+                                position.resetConsumerOffset().orElse(null)),
+                        /* isOverdue= */ false));
     }
 
     /** @param isWhole whether no other part of the change is known to wait */

@@ -19,9 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the resets that an import must not replace on brokers with the broker plug-in. There, a set or an import holds
- * its positions as a reset does, so the nodes cannot reject a change of a held position. Only the history knows which
- * command has left a hold.
+ * Finds the resets that an import must not replace. A set or an import holds its positions as a reset does, so only the history knows
+ * which command has left a hold.
  */
 public final class WaitingResets {
 
@@ -33,10 +32,10 @@ public final class WaitingResets {
         this.terminal = terminal;
     }
 
-    /** Returns a plan's held positions on such brokers, except those that are known to be held by a set or an import. */
-    public Set<PositionKey> among(ChangePlan plan, AffectedBrokers brokers) throws TidemarkException {
+    /** Returns a plan's held positions, except those that are known to be held by a set or an import. */
+    public Set<PositionKey> among(ChangePlan plan) throws TidemarkException {
         List<PositionKey> existing = plan.moves().stream()
-                .filter(move -> !move.isNew() && brokers.hasPlugin(move.key()))
+                .filter(move -> !move.isNew())
                 .map(PlannedMove::key)
                 .toList();
         Set<PositionKey> held = new HashSet<>();

@@ -5,6 +5,9 @@ import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.Credentials;
 import io.tidemark.client.GroupPosition;
 import io.tidemark.client.HistoryEvent;
+import io.tidemark.client.Objection;
+import io.tidemark.client.Operation;
+import io.tidemark.client.RefusedException;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
@@ -47,6 +50,11 @@ public final class Resets {
     private final Optional<TlsOptions> brokerTls;
     private final Optional<Credentials> brokerAccount;
 
+    /** The only broker to change, by its name in position keys. */
+    private final Optional<String> broker;
+
+    private final boolean risksSkipsOrRepeats;
+
     /** For brokers without TLS and ACL. */
     public Resets(TidemarkClient client) {
         this(client, Optional.empty(), Optional.empty());
@@ -54,23 +62,56 @@ public final class Resets {
 
     /** @param brokerAccount an account in the brokers' ACL, not one of Tidemark's */
     public Resets(TidemarkClient client, Optional<TlsOptions> brokerTls, Optional<Credentials> brokerAccount) {
+        this(client, brokerTls, brokerAccount, Optional.empty(), false);
+    }
+
+    private Resets(
+            TidemarkClient client,
+            Optional<TlsOptions> brokerTls,
+            Optional<Credentials> brokerAccount,
+            Optional<String> broker,
+            boolean risksSkipsOrRepeats) {
+        this.broker = broker;
+        this.risksSkipsOrRepeats = risksSkipsOrRepeats;
         this.client = client;
         this.brokerTls = brokerTls;
         this.brokerAccount = brokerAccount;
     }
 
+    /** Returns resets that change only one broker; "" is the default broker. Otherwise a change reaches every broker of its topics, or none. */
+    public Resets onBroker(String name) {
+        return new Resets(client, brokerTls, brokerAccount, Optional.of(name), risksSkipsOrRepeats);
+    }
+
+    /** Returns resets with the permission of {@link Operation#riskSkipsOrRepeats}. */
+    public Resets riskSkipsOrRepeats() {
+        return new Resets(client, brokerTls, brokerAccount, broker, true);
+    }
+
+    private Operation operation(String reason) {
+        Operation operation =
+                risksSkipsOrRepeats ? client.operation(reason).riskSkipsOrRepeats() : client.operation(reason);
+        return broker.isPresent() ? operation : operation.onEveryBroker();
+    }
+
+    private boolean isChosen(String row) {
+        return broker.map(name -> RowKey.isOfBroker(row, name)).orElse(true);
+    }
+
     /**
-     * Moves a group to the first message stored at or after a time, atomically, in each readable queue of a topic on the brokers where the group has
-     * a position in that topic.
+     * Moves a group to the first message stored at or after a time, atomically, in each readable queue of a topic.
      *
-     * @throws IllegalStateException if the group has no position in the topic, or if one of those brokers is not attached. Nothing is changed
+     * @throws IllegalStateException if the group has no position in the topic, or if one of its brokers is not attached. Nothing is changed
+     * @throws RefusedException if the nodes reject the change
      */
     public Change toTime(String group, String topic, Instant time, String reason) throws TidemarkException {
         Set<String> rows = client.describeGroup(group).positions().stream()
                 .map(GroupPosition::key)
                 .map(PositionKey::row)
                 .filter(row -> RowKey.topic(row).equals(topic))
+                .filter(this::isChosen)
                 .collect(Collectors.toCollection(TreeSet::new));
+        broker.ifPresent(name -> rows.add(RowKey.of(name, topic, group)));
         List<BrokerStatus> brokers = client.listBrokers().brokers();
         List<PlannedMove> targets = new ArrayList<>();
         for (String row : rows) {
@@ -87,8 +128,7 @@ public final class Resets {
                     "the group " + group + " has no position in a readable queue of " + topic + ". Check both names.");
         }
         List<PlannedMove> moves = fromPresent(targets, any -> {});
-        return new Change(
-                client.operation(reason).reset(PlannedMove.written(moves)).revision(), moves, System.nanoTime());
+        return new Change(operation(reason).reset(PlannedMove.written(moves)).revision(), moves, System.nanoTime());
     }
 
     private static ServerAddress address(List<BrokerStatus> brokers, String name) {
@@ -96,38 +136,44 @@ public final class Resets {
                 .filter(broker -> broker.attached() && name.equals(broker.defaultBroker() ? "" : broker.name()))
                 .findFirst()
                 .map(broker -> ServerAddress.parseRocketMq(broker.owner()))
-                .orElseThrow(() -> new IllegalStateException("only a broker knows the times of its messages, but "
-                        + (name.isEmpty() ? "the default broker" : name)
-                        + " is not attached. Start its master with the broker plug-in in the full mode."));
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "only a broker knows the times of its messages, but "
+                                        + (name.isEmpty() ? "the default broker" : name)
+                                        + " is not attached. Start its master with the broker plug-in in the full mode, or change each broker by itself, with onBroker and mqadmin."));
     }
 
     /**
-     * Restores the offsets from before a set, reset, import, delete, clone or undo, also of positions that have moved since. It leaves out the topics
-     * that were deleted since. An undo of over about 60,000 positions takes several batches. If one fails, call this method again.
+     * Restores the offsets from before a set, reset, import, delete, clone or undo, also of positions that have moved since. An undo of over
+     * about 60,000 positions takes several batches. If one fails, call this method again.
      *
      * @throws IllegalStateException if the revision is no such change, the history lacks a part of it, or nothing is left to restore. Nothing is changed
+     * @throws RefusedException if the nodes reject the undo, for example of a replay that the group has read
      */
     public Change undo(long revision, String reason) throws TidemarkException {
         UndoPlan plan = new UndoPlan(revision, client.history().operation(revision));
         plan.obstacle().or(plan::shortfall).ifPresent(why -> {
             throw new IllegalStateException(why);
         });
-        HistoryEvent first = plan.entries().get(0);
-        DeletedTopics deleted = DeletedTopics.since(client.history(), first.time(), first.revision());
-        List<PlannedMove> moves = fromPresent(
-                        plan.inverse().stream()
-                                .filter(move -> deleted.deletionOf(move.key()).isEmpty())
-                                .toList(),
-                        any -> {})
-                .stream()
-                .filter(PlannedMove::changes)
-                .toList();
+        List<PlannedMove> moves =
+                fromPresent(
+                                plan.inverse().stream()
+                                        .filter(move -> isChosen(move.key().row()))
+                                        .toList(),
+                                any -> {})
+                        .stream()
+                        .filter(PlannedMove::changes)
+                        .toList();
         if (moves.isEmpty()) {
             throw new IllegalStateException(
-                    "revision " + revision
-                            + " has nothing to restore: its positions have their earlier offsets, or their topics were deleted.");
+                    "revision " + revision + " has nothing to restore: its positions have their earlier offsets.");
         }
-        return new Change(plan.restore(client.operation(reason), moves, (batch, at) -> {}), moves, System.nanoTime());
+        Operation undoing = operation(reason);
+        Optional<Objection> objection = PlanCheck.objection(plan.toCheck(undoing), HistoryEvent.Kind.UNDO, moves);
+        if (objection.isPresent()) {
+            throw new RefusedException(objection.get().reason());
+        }
+        return new Change(plan.restore(undoing.onItsBrokers(), moves, (batch, at) -> {}), moves, System.nanoTime());
     }
 
     /**

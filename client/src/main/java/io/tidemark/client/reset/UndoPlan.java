@@ -104,6 +104,11 @@ public final class UndoPlan {
                         operation.describeGap("around revision " + revision) + " Parts of the change may be missing.");
     }
 
+    /** Returns the operation with which to {@linkplain PlanCheck check} the undo. */
+    public Operation toCheck(Operation undoing) {
+        return undoing.undoing(revision).withOffsetsAsOf(entries().get(0).time());
+    }
+
     /**
      * Applies moves as the undo, and returns the revision of the last batch.
      *
