@@ -85,10 +85,10 @@ public final class ScenarioCatalog {
         all.addAll(delayed());
         all.add(new Observe());
         // The four seeds give the second broker each of its roles.
-        all.add(new OrdinaryMonth(Distribution.V5_5_1, 0, OrdinaryMonth.DAYS));
-        all.add(new OrdinaryMonth(Distribution.V5_5_1, 2, OrdinaryMonth.DAYS));
-        all.add(new OrdinaryMonth(Distribution.V5_3, 3, OrdinaryMonth.DAYS));
-        all.add(new OrdinaryMonth(Distribution.V4_9, 1, OrdinaryMonth.DAYS));
+        all.add(new OrdinaryMonth(Distribution.V5_5_1, 0));
+        all.add(new OrdinaryMonth(Distribution.V5_5_1, 2));
+        all.add(new OrdinaryMonth(Distribution.V5_3, 3));
+        all.add(new OrdinaryMonth(Distribution.V4_9, 1));
         return all;
     }
 

@@ -1,11 +1,14 @@
 package io.tidemark.scenarios.cli;
 
+import io.tidemark.scenarios.month.Change;
 import io.tidemark.scenarios.month.OrdinaryMonth;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.Runner;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import picocli.CommandLine.Command;
@@ -35,6 +38,13 @@ final class MonthCommand implements Callable<Integer> {
             description = "RocketMQ's release, such as 4.9 or 5.5.0 (default: the newest).")
     private Distribution release = Distribution.V5_5_1;
 
+    @Option(
+            names = "--only",
+            paramLabel = "KIND",
+            split = ",",
+            description = "Draws only these of ${COMPLETION-CANDIDATES}.")
+    private List<Change> only = new ArrayList<>();
+
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
 
@@ -45,7 +55,12 @@ final class MonthCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Runner runner = new Runner(directory.path(), new Options(1, false), out);
-        int failed = runner.run(new OrdinaryMonth(release, seed, days)).verdict() == Runner.Verdict.PASSED ? 0 : 1;
+        int failed =
+                runner.run(new OrdinaryMonth(release, seed, days, only.isEmpty() ? List.of(Change.values()) : only))
+                                        .verdict()
+                                == Runner.Verdict.PASSED
+                        ? 0
+                        : 1;
         out.printf("scenarios: %d passed, %d failed, 0 skipped%n", 1 - failed, failed);
         return failed;
     }

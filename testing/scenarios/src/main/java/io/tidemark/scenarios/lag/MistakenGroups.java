@@ -46,6 +46,7 @@ final class MistakenGroups {
         startGroups();
         Report report = stage.report();
         report.check("a new group starts at the end, given only group and topic", () -> {
+            broker.admin().createGroup("fresh");
             tools.shell("tidemark offsets reset -g fresh -t bills --to-latest --execute", 0);
             stage.tidemark()
                     .awaitOffsets(broker, "bills", "fresh", broker.admin().ends("bills", 4));

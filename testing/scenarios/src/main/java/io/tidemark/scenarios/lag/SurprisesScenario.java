@@ -60,11 +60,13 @@ final class SurprisesScenario implements Scenario {
 
         stage.report().check("the lock of a dead consumer is named, and no skip is offered", () -> checkLock(groups));
         stage.report().check("a change of the filter stays in the group's history", () -> checkFilters(groups));
-        stage.report().check("the plan and the status name the broker without the jar", () -> {
+        stage.report().check("the plan is rejected, and the status names the broker without the jar", () -> {
             groups.create("halved", 1, 30, 0);
             stock.admin().createTopic("halved", 1);
             groups.awaitOffset("halved", 0);
-            awaitText(groups, "offsets reset -g halved -t halved --to-latest", "broker-b has no plug-in");
+            stage.nameServer().awaitMaster("halved", stock);
+            groups.tools().shell("tidemark offsets reset -g halved -t halved --to-latest", 1);
+            groups.tools().shell("tidemark offsets reset -g halved -t halved --to-latest --broker broker-a", 0);
             groups.requireDescription("halved", "broker-b has no plug-in");
         });
         stage.report().check("the messages of a compacted topic outlast the log", () -> checkCompacted(groups));

@@ -30,30 +30,6 @@ import java.util.function.ToIntFunction;
 /** The changes that an operator makes to one group, with people's mistakes. Each method has one kind, and states what it means. */
 final class Operator {
 
-    /** A kind of change. */
-    enum Change {
-        TO_TIME,
-        TO_LATEST,
-        REPLAY_ALL,
-        TO_OFFSET,
-        BEYOND_THE_END,
-        SHIFT,
-        SET,
-        MISTYPED_GROUP,
-        EDITED_EXPORT,
-        UNEDITED_EXPORT,
-        BOOKMARK,
-        AS_OF,
-        UNDO_AT_ONCE,
-        UNDO_LATE,
-        MQADMIN_AND_UNDO,
-        CLONE,
-        DELETE,
-        RECREATED_TOPIC,
-        JAVA_TO_TIME,
-        JAVA_POSITIONS
-    }
-
     /** A moment at which no message was in flight. */
     record Morning(Instant time, Map<Queue, Integer> ends) {}
 

@@ -1,7 +1,6 @@
 package io.tidemark.scenarios.month;
 
 import io.tidemark.scenarios.month.Application.Kind;
-import io.tidemark.scenarios.month.Operator.Change;
 import io.tidemark.scenarios.month.Operator.Morning;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Report;
@@ -27,7 +26,7 @@ import java.util.stream.Collectors;
  * An ordinary month: each day brings messages, and a change to each group. Every few days a broker restarts or fails over. The seed
  * determines the site and all steps, but not the timing of the processes.
  */
-public record OrdinaryMonth(Distribution release, long seed, int days) implements Scenario {
+public record OrdinaryMonth(Distribution release, long seed, int days, List<Change> kinds) implements Scenario {
 
     public static final int DAYS = 12;
 
@@ -39,6 +38,11 @@ public record OrdinaryMonth(Distribution release, long seed, int days) implement
 
     /** Longer than the time in which a failover may repeat the broker's own POP retries. */
     private static final Duration BEFORE_FAULT = Duration.ofSeconds(6);
+
+    /** A whole month, with every kind of change. */
+    public OrdinaryMonth(Distribution release, long seed) {
+        this(release, seed, DAYS, List.of(Change.values()));
+    }
 
     @Override
     public String name() {
@@ -55,8 +59,18 @@ public record OrdinaryMonth(Distribution release, long seed, int days) implement
         Report report = stage.report();
         Random random = new Random(new SplittableRandom(seed).nextLong());
         Site.Second second = Site.Second.values()[Math.floorMod(seed, Site.Second.values().length)];
-        report.note("the second broker is %s; to repeat: scripts/dev/scenarios month --rocketmq %s --seed %d --days %d"
-                .formatted(second, release.version(), seed, days));
+        report.note(
+                "the second broker is %s; to repeat: scripts/dev/scenarios month --rocketmq %s --seed %d --days %d%s"
+                        .formatted(
+                                second,
+                                release.version(),
+                                seed,
+                                days,
+                                kinds.size() == Change.values().length
+                                        ? ""
+                                        : kinds.stream()
+                                                .map(Change::name)
+                                                .collect(Collectors.joining(",", " --only ", ""))));
         Site site = new Site(stage, release, second, random.nextBoolean());
         List<Group> groups = groups(site);
         List<Morning> mornings = new ArrayList<>();
@@ -145,9 +159,9 @@ public record OrdinaryMonth(Distribution release, long seed, int days) implement
     }
 
     /** Deals the kinds like cards, so that each comes once before any comes again. */
-    private static Change next(Deque<Change> deck, Random random) {
+    private Change next(Deque<Change> deck, Random random) {
         if (deck.isEmpty()) {
-            List<Change> all = new ArrayList<>(List.of(Change.values()));
+            List<Change> all = new ArrayList<>(kinds);
             Collections.shuffle(all, random);
             deck.addAll(all);
         }

@@ -28,6 +28,7 @@ record ChangesInTidemark(Side side, Broker broker, Traffic traffic) {
         Report report = side.stage().report();
         IdleGroup original = group("original-in-tidemark").createAt(10);
         IdleGroup copy = group("copy-in-tidemark");
+        broker.admin().createGroup(copy.name());
         report.check(
                 "a reset in Tidemark reaches the broker",
                 () -> reachesBroker("reset", () -> reset(original.name(), 5), original, allAt(5)));

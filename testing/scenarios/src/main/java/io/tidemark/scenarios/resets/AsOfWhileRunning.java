@@ -67,7 +67,7 @@ record AsOfWhileRunning() implements Scenario {
         Instant time = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(2);
         orders.broker.process().await(time + " has passed", () -> Instant.now().isAfter(time));
         Operator operator = new Operator(orders);
-        boolean warns = operator.reset("--as-of", time.toString()).contains("may differ");
+        boolean warns = operator.reset("--as-of", time.toString(), "--explain").contains("may differ");
         Map<Integer, Long> planned = operator.targets("--as-of", time.toString());
         Report.requireEqual("the queues of the plan", planned.size(), Traffic.QUEUES);
         orders.fillTo(AT_THE_TIME + 1);

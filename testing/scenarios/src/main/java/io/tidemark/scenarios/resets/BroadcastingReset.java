@@ -13,7 +13,7 @@ import java.util.List;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.remoting.protocol.heartbeat.MessageModel;
 
-/** A broadcasting group is reset. The first pull erases a server-side reset, so only one instance replays, and the plan must warn of that. */
+/** A broadcasting group is reset. The first pull erases a server-side reset, so only one instance replays, and the operator must accept that. */
 record BroadcastingReset() implements Scenario {
     private static final int INSTANCES = 3;
     private static final long END = 5;
@@ -55,8 +55,8 @@ record BroadcastingReset() implements Scenario {
 
         if (side.hasPlugin()) {
             Operator operator = new Operator(orders);
-            operator.checkWarning("broadcasting", "--to-earliest");
-            String output = operator.reset("--to-earliest", "--execute");
+            operator.checkNeedsRisk("--to-earliest");
+            String output = operator.reset("--to-earliest", Operator.RISK, "--execute");
             orders.expect("--execute does not call the reset followed", !output.contains("The reset was followed"));
         } else {
             orders.reset(0);

@@ -50,7 +50,7 @@ final class LitePullApplication implements AutoCloseable {
     }
 
     void subscribe() throws MQClientException {
-        client.subscribe(topic, "*");
+        client.subscribe(topic, Traffic.TAG);
         client.start();
         poller.start();
     }

@@ -45,7 +45,7 @@ record LitePullReplay(Distribution release) implements ResetScenario {
                         "the consumers share the queues",
                         () -> first.stream()
                                 .allMatch(application -> application.queues() == Traffic.QUEUES / first.size()));
-        new Operator(orders).checkWarning("lite pull", "--to-offset", Long.toString(TARGET));
+        new Operator(orders).checkNeedsRisk("--to-offset=" + TARGET);
 
         side.meet();
         orders.reset(TARGET);

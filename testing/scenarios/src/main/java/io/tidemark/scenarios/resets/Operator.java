@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** The commands that an operator types for a group, and checks of their output. The checks do nothing on the stock side. */
 record Operator(Subscription subscription) {
+    static final String RISK = "--risk-skips-or-repeats";
+
     /** The output depends on the broker's next report about the group. */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(20);
 
@@ -31,12 +33,15 @@ record Operator(Subscription subscription) {
         return targets;
     }
 
-    /** Checks that the plan of a reset has a warning with these words. */
-    void checkWarning(String words, String... options) throws InterruptedException {
-        check(
-                "the plan has a warning about \"" + words + "\"",
-                () -> reset(options),
-                line -> line.startsWith("tidemark: Warning:") && line.contains(words));
+    /** Checks that the plan of a reset passes only with the option that accepts the risk. */
+    void checkNeedsRisk(String target) throws InterruptedException {
+        if (subscription.side.hasPlugin()) {
+            String plan = "tidemark " + String.join(" ", resetCommand(target));
+            subscription.stage.report().check("the reset needs " + RISK, () -> {
+                tools().shell(plan, 1);
+                tools().shell(plan + " " + RISK, 0);
+            });
+        }
     }
 
     /** Checks that {@code groups describe} says these words. */

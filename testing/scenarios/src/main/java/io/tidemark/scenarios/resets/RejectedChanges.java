@@ -88,6 +88,8 @@ record RejectedChanges(Platform platform) implements Scenario {
             report.require("a reset is rejected: " + rejection, rejection.contains(wrong.getValue()));
         }
 
+        orders.broker.admin().createGroup("newcomer");
+        orders.broker.admin().createGroup("importer");
         orders.broker.admin().createTopic("fresh", 2);
         report.require(
                 "a reset in a topic that was created just now is accepted",

@@ -26,6 +26,7 @@ import java.util.stream.LongStream;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -62,6 +63,7 @@ final class Subscription {
         broker.admin().createTopic(topic, Traffic.QUEUES);
         broker.admin().createTopic(MixAll.getRetryTopic(group), 1);
         broker.admin().createGroup(group);
+        broker.admin().addPastRetry(group);
         stage.nameServer().awaitMaster(topic, broker);
     }
 
@@ -80,7 +82,7 @@ final class Subscription {
                         .send(
                                 topic,
                                 (int) (id % Traffic.QUEUES),
-                                Map.of(),
+                                Map.of(MessageConst.PROPERTY_TAGS, Traffic.TAG),
                                 Long.toString(id).getBytes(US_ASCII));
             }
             end = next;
@@ -159,7 +161,9 @@ final class Subscription {
 
     /** Returns a push consumer that has not been started. */
     CountingConsumer pushConsumer() throws MQClientException {
-        return stage.own(new CountingConsumer(stage.nameServer(), topic, group));
+        CountingConsumer consumer = stage.own(new CountingConsumer(stage.nameServer(), topic, group));
+        consumer.client.subscribe(topic, Traffic.TAG);
+        return consumer;
     }
 
     /** Returns a lite pull consumer that has not been started. */

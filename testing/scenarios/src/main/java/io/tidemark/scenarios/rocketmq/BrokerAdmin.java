@@ -101,6 +101,13 @@ public final class BrokerAdmin {
         remoting.callWithJson(address, RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Map.of("groupName", group));
     }
 
+    /** Gives a group a retry that it has processed, as nearly every real group has. Its body is -1, which no producer sends. */
+    public void addPastRetry(String group) throws IOException {
+        String topic = MixAll.getRetryTopic(group);
+        send(topic, 0, Map.of(), "-1".getBytes(StandardCharsets.US_ASCII));
+        commit(topic, group, 0, 1);
+    }
+
     /** Sets {@code consumeEnable=false}. */
     public void pauseGroup(String group) throws IOException {
         remoting.callWithJson(

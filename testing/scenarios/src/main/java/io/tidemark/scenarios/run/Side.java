@@ -146,6 +146,10 @@ public final class Side {
         for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
             master.admin().pull(topic(), group(), queueId, 0, 1, true);
         }
+        // The other workloads have retries of their own, or count the broker's progress.
+        if (workload == Workload.PLAIN) {
+            master.admin().addPastRetry(group());
+        }
         if (protocol == Protocol.POP) {
             master.admin().usePop(topic(), group());
         }

@@ -72,10 +72,11 @@ public final class Tidemark implements AutoCloseable {
         return offsets;
     }
 
-    /** Resets a group's offsets, as {@code tidemark offsets reset --queue-if-absent} does. */
+    /** Resets a group's offsets, as {@code tidemark offsets reset --queue-if-absent --risk-skips-or-repeats} does. */
     public void reset(Broker broker, String topic, String group, Map<Integer, Long> offsets) throws TidemarkException {
         client.operation("")
                 .queueIfAbsent()
+                .riskSkipsOrRepeats()
                 .reset(offsets.entrySet().stream()
                         .map(queue -> new Position(
                                 PositionKey.of(broker.name(), topic, group, queue.getKey()), queue.getValue()))

@@ -15,6 +15,9 @@ record ConsumerArguments(
 
     static final String WITHHOLD_TAG = "withhold";
 
+    /** Real groups have filters. This one passes all of the {@link Producer}'s messages. */
+    static final String FILTER = Traffic.TAG + " || " + WITHHOLD_TAG;
+
     /** The line that a consumer process prints once it has started. */
     static final String STARTED = "consumer started";
 

@@ -20,7 +20,7 @@ public final class LitePullConsumerMain {
         arguments.configure(consumer);
         // Auto-commit cannot be tuned far enough: the client ignores an interval below 1 s.
         consumer.setAutoCommit(!tuned);
-        consumer.subscribe(arguments.topic(), "*");
+        consumer.subscribe(arguments.topic(), ConsumerArguments.FILTER);
         consumer.start();
         System.out.println(ConsumerArguments.STARTED);
         while (true) {

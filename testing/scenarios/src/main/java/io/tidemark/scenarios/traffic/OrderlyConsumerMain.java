@@ -19,7 +19,7 @@ public final class OrderlyConsumerMain {
         DefaultMQPushConsumer consumer = new DefaultMQPushConsumer(arguments.group());
         arguments.configure(consumer);
         consumer.setPullTimeDelayMillsWhenException(200);
-        consumer.subscribe(arguments.topic(), "*");
+        consumer.subscribe(arguments.topic(), ConsumerArguments.FILTER);
         consumer.registerMessageListener((MessageListenerOrderly) (messages, context) -> {
             for (MessageExt message : messages) {
                 arguments.journal().record(Long.parseLong(new String(message.getBody(), US_ASCII)), true);

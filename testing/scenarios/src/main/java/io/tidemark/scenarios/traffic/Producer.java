@@ -88,7 +88,7 @@ public final class Producer implements AutoCloseable {
 
     /** Sends messages now, spread over the queues, and returns their ids. */
     public List<Long> send(int count) throws Exception {
-        return send(count, "plain");
+        return send(count, Traffic.TAG);
     }
 
     /** As {@link #send(int)}, for messages that a withholding consumer does not acknowledge. */
@@ -158,7 +158,7 @@ public final class Producer implements AutoCloseable {
         long due = System.nanoTime();
         while (sending) {
             try {
-                send(1, "plain");
+                send(1, Traffic.TAG);
             } catch (MQClientException | RemotingException | MQBrokerException | InterruptedException e) {
                 lastFailure = e.toString();
                 failures.incrementAndGet();

@@ -30,7 +30,7 @@ public final class PushConsumerMain {
             consumer.setClientRebalance(false);
             consumer.setPopInvisibleTime(ConsumerArguments.INVISIBLE_MILLIS);
         }
-        consumer.subscribe(arguments.topic(), "*");
+        consumer.subscribe(arguments.topic(), ConsumerArguments.FILTER);
         consumer.registerMessageListener(
                 (MessageListenerConcurrently) (messages, context) -> consume(arguments, messages));
         consumer.start();

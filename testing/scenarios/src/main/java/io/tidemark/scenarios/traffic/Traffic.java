@@ -19,6 +19,9 @@ public record Traffic(String topic, String group, Producer producer, Consumer co
 
     public static final int QUEUES = 4;
 
+    /** The tag of ordinary messages. */
+    public static final String TAG = "plain";
+
     /** How long a message may still arrive after the group's offsets have passed it. */
     private static final Duration REDELIVERY_MAX = Duration.ofSeconds(60);
 
