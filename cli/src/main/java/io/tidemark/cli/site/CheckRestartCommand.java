@@ -3,11 +3,11 @@ package io.tidemark.cli.site;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.core.file.TextFile;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.version.Releases;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -93,7 +93,7 @@ final class CheckRestartCommand implements Callable<Integer> {
     private Cluster read() throws IOException, CommandFailedException {
         Cluster cluster;
         try {
-            cluster = JsonBody.decode(Files.readAllBytes(file), Cluster.class, "not the status of a cluster");
+            cluster = JsonBody.decode(TextFile.bytes(file), Cluster.class, "not the status of a cluster");
         } catch (InvalidFieldException e) {
             throw new CommandFailedException(
                     ExitCode.FAILED, unknown("its response cannot be read (" + e.getMessage() + ")"), e);

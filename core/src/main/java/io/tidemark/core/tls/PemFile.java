@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -38,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PemFile {
 
+    private static final int BYTES_MAX = 4 << 20;
+
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
 
@@ -57,14 +60,17 @@ public final class PemFile {
     /** Reads all PEM blocks of a file. */
     public static PemFile read(Path file) throws PemException {
         String text;
-        try {
-            text = Files.readString(file, ISO_8859_1);
+        try (InputStream in = Files.newInputStream(file)) {
+            text = new String(in.readNBytes(BYTES_MAX + 1), ISO_8859_1);
         } catch (NoSuchFileException e) {
             throw new PemException(file, "no such file", e);
         } catch (AccessDeniedException e) {
             throw new PemException(file, "permission denied", e);
         } catch (IOException e) {
             throw new PemException(file, "cannot read the file: " + e.getMessage(), e);
+        }
+        if (text.length() > BYTES_MAX) {
+            throw new PemException(file, "the file is larger than " + (BYTES_MAX >> 20) + " MiB; correct the path", null);
         }
         List<Block> blocks = new ArrayList<>();
         Matcher block = BLOCK.matcher(text);

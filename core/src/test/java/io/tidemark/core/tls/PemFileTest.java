@@ -137,6 +137,12 @@ class PemFileTest {
         assertThatThrownBy(() -> PemFile.read(file("none"))).hasMessage(file("none") + ": no such file");
     }
 
+    @Test
+    void aFileWithoutAnEndIsRejected() {
+        assertThatThrownBy(() -> PemFile.read(Path.of("/dev/zero")))
+                .hasMessage("/dev/zero: the file is larger than 4 MiB; correct the path");
+    }
+
     private static String block(String label, String text) {
         return "-----BEGIN " + label + "-----\n" + text + "\n-----END " + label + "-----\n";
     }
