@@ -15,10 +15,13 @@ import io.tidemark.core.protocol.verdict.Verdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -97,6 +100,14 @@ class PilotCommandsTest {
                         "To fix: Only one node is listed.",
                         "PLUG-IN ROCKETMQ BEHIND")
                 .doesNotContain("400");
+    }
+
+    @Test
+    void aBugReportOnAnExistingFileAdvisesNoOptionThatStatusLacks(@TempDir Path directory) throws IOException {
+        CommandRun status = node.run("status --bug-report " + Files.createFile(directory.resolve("report")));
+
+        assertThat(status.exitCode()).isEqualTo(1);
+        assertThat(status.err()).contains("already exists").doesNotContain("--overwrite");
     }
 
     @Test

@@ -20,7 +20,11 @@ public final class NewFile {
     private final Path directory;
     private final boolean overwrite;
 
-    private NewFile(Path path, Path directory, boolean overwrite) {
+    /** The message if the file exists. */
+    private final String taken;
+
+    private NewFile(Path path, Path directory, boolean overwrite, String taken) {
+        this.taken = taken;
         this.path = path;
         this.directory = directory;
         this.overwrite = overwrite;
@@ -32,21 +36,27 @@ public final class NewFile {
      * @param overwrite whether to replace an existing file
      */
     public static NewFile at(Path path, boolean overwrite) throws CommandFailedException {
+        return at(path, overwrite, "Choose another name, or add --overwrite.");
+    }
+
+    /** As above, for a command that never replaces a file. */
+    public static NewFile at(Path path) throws CommandFailedException {
+        return at(path, false, "Choose another name, or delete that file.");
+    }
+
+    private static NewFile at(Path path, boolean overwrite, String remedy) throws CommandFailedException {
+        String taken = path + " already exists. " + remedy;
         if (Files.isDirectory(path)) {
             throw new CommandFailedException(ExitCode.FAILED, path + " is a directory, expected a file to write.");
         }
         if (Files.exists(path) && !overwrite) {
-            throw new CommandFailedException(ExitCode.FAILED, taken(path));
+            throw new CommandFailedException(ExitCode.FAILED, taken);
         }
         Path directory = path.toAbsolutePath().getParent();
         if (directory == null || !Files.isDirectory(directory)) {
             throw new CommandFailedException(ExitCode.FAILED, "there is no directory " + directory + " to write to.");
         }
-        return new NewFile(path, directory, overwrite);
-    }
-
-    private static String taken(Path path) {
-        return path + " already exists. Choose another name, or add --overwrite.";
+        return new NewFile(path, directory, overwrite, taken);
     }
 
     /**
@@ -70,7 +80,7 @@ public final class NewFile {
             sync(directory, StandardOpenOption.READ);
             return result;
         } catch (FileAlreadyExistsException e) {
-            throw new CommandFailedException(ExitCode.FAILED, taken(path), e);
+            throw new CommandFailedException(ExitCode.FAILED, taken, e);
         } catch (IOException e) {
             if (e.getClass() != IOException.class) {
                 throw e; // names its own file, which may be an input

@@ -60,7 +60,7 @@ public final class StatusCommand implements Callable<Integer> {
                 return () -> print(status);
             });
         }
-        NewFile file = NewFile.at(path, false);
+        NewFile file = NewFile.at(path);
         SiteStatus status = read();
         Path unused = file.write(part -> Files.write(part, BugReport.of(status, servers)));
         int exitCode = print(status);
