@@ -72,6 +72,29 @@ class MemberCommandTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            member join n3=h:4 n3=h:5             | 2 | n3
+            member join n3=h:4 n4=h:4 --execute   | 2 | h:4
+            member join n3=h:4 n3=h:4             | 2 | n3
+            member join n3=h:4 n2=h:5 --execute   | 1 | tidemark member update n2=h:5
+            member add n3=127.0.0.1:3             | 1 | n2
+            """)
+    void aNameOrAnAddressCannotBeUsedTwice(String command, int exitCode, String named) {
+        CommandRun result = run(command + " --server " + leader.address());
+
+        assertThat(result.exitCode()).isEqualTo(exitCode);
+        assertThat(result.err()).contains(named);
+        assertThat(leader.changes()).isEmpty();
+    }
+
+    @Test
+    void anInterruptedJoinCanBePlannedAgain() {
+        assertThat(run("member join n2=127.0.0.1:3 n3=h:4 --server " + leader.address())
+                        .exitCode())
+                .isZero();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"member promote n2", "leader transfer n2"})
     void aScriptGetsTheOutcome(String command) {
         leader.steps.add(step(true, "done."));

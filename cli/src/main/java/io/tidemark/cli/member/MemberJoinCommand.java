@@ -2,12 +2,15 @@ package io.tidemark.cli.member;
 
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.StepAnswer;
 import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,16 +46,26 @@ final class MemberJoinCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         List<Servers.Question<StepAnswer>> changes = new ArrayList<>();
+        Set<String> given = new HashSet<>();
         for (MemberArgument member : members) {
+            for (String part : List.of("name " + member.name(), "address " + member.raft())) {
+                if (!given.add(part)) {
+                    throw new CommandFailedException(
+                            ExitCode.USAGE,
+                            "the " + part + " is given twice. Each node needs its own name and Raft address.");
+                }
+            }
             changes.add(connection -> connection.addMember(member.name(), member.raft()));
             changes.add(connection -> connection.promoteMember(member.name()));
         }
         return steps.takeInTurn(
                 terminal,
-                plan -> members.forEach(member -> {
-                    plan.join(member.name(), member.raft().toString());
-                    plan.vote(member.name());
-                }),
+                plan -> {
+                    for (MemberArgument member : members) {
+                        plan.join(member.name(), member.raft().toString());
+                        plan.vote(member.name());
+                    }
+                },
                 changes);
     }
 }

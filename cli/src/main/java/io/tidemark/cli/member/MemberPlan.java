@@ -1,7 +1,9 @@
 package io.tidemark.cli.member;
 
+import io.tidemark.advice.spelling.ShellWord;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PlanOptions;
@@ -12,7 +14,6 @@ import io.tidemark.core.protocol.NodeStatusBody.Member;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,11 @@ final class MemberPlan {
     private static final List<String> COLUMNS = List.of("name", "raft", "memberAs", "afterwards");
 
     private final List<Row> rows;
+
+    /** What a command does to the members. */
+    interface Change {
+        void applyTo(MemberPlan plan) throws CommandFailedException;
+    }
 
     private MemberPlan(NodeStatusBody status) {
         rows = status.members().stream()
@@ -46,10 +52,10 @@ final class MemberPlan {
     }
 
     /** Prints the members before and after a change, and returns whether to execute it. */
-    static boolean approves(Terminal terminal, Servers servers, PlanOptions plans, Consumer<MemberPlan> change)
+    static boolean approves(Terminal terminal, Servers servers, PlanOptions plans, Change change)
             throws TidemarkException, CommandFailedException, IOException {
         MemberPlan plan = new MemberPlan(servers.askLeader(TidemarkConnection::status));
-        change.accept(plan);
+        change.applyTo(plan);
         try (RowPrinter printer = plans.output().rows(terminal, COLUMNS)) {
             for (Row row : plan.rows) {
                 printer.row(row.name, row.raft, row.memberAs, row.afterwards);
@@ -61,9 +67,25 @@ final class MemberPlan {
         return plans.approves(terminal);
     }
 
-    /** Adds a node as a learner, unless it is already a member. */
-    void join(String name, String raft) {
-        if (rows.stream().noneMatch(row -> row.isCalled(name) || row.isCalled(raft))) {
+    /** Adds a node as a learner, unless it is already a member. Fails if its name or its address belongs to another member. */
+    void join(String name, String raft) throws CommandFailedException {
+        for (Row row : rows) {
+            if (row.name.equals(name) && !raft.equals(row.raft)) {
+                throw new CommandFailedException(
+                        ExitCode.FAILED,
+                        "the name " + name + " is taken by the member at " + row.raft
+                                + ". Choose another name. If that member's address has changed, run: tidemark member update "
+                                + ShellWord.quoted(name + "=" + raft));
+            }
+            // A member whose name the leader has not learned is called by its address.
+            if (raft.equals(row.raft) && !row.name.equals(name) && !row.name.equals(raft)) {
+                throw new CommandFailedException(
+                        ExitCode.FAILED,
+                        "the address " + raft + " is taken by the member " + row.name + ". Give the Raft address of "
+                                + name + ", as in its own settings.");
+            }
+        }
+        if (rows.stream().noneMatch(row -> row.isCalled(raft))) {
             rows.add(new Row(name, raft, null, LEARNER));
         }
     }

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -58,13 +57,13 @@ final class MemberSteps {
     private boolean begun;
 
     /** Prints the plan, executes it if requested, and returns the exit code. */
-    int take(Terminal terminal, Consumer<MemberPlan> change, Servers.Question<StepAnswer> step)
+    int take(Terminal terminal, MemberPlan.Change change, Servers.Question<StepAnswer> step)
             throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         return takeInTurn(terminal, change, List.of(step));
     }
 
     /** As {@link #take}, for several changes. The timeout applies to each. */
-    int takeInTurn(Terminal terminal, Consumer<MemberPlan> change, List<Servers.Question<StepAnswer>> steps)
+    int takeInTurn(Terminal terminal, MemberPlan.Change change, List<Servers.Question<StepAnswer>> steps)
             throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         if (!MemberPlan.approves(terminal, servers, plans, change)) {
             return ExitCode.DONE;
