@@ -45,12 +45,13 @@ ask() { # COMMAND
 
 # Stands in for `ask plan` on a host without Java, such as one whose broker runs in a container. It does not read broker.conf.
 plan_without_java() {
-    local broker=${name:-$brokers} chosen=$mode running
+    local broker=${name:-$brokers} chosen=$mode running present
     [[ $broker =~ ^[%|a-zA-Z0-9_.-]+$ ]] || refuse 'without Java, this needs --name with the brokerName.' 2
-    [[ -n $chosen ]] || chosen=$(grep -sxE 'tidemarkMode=(observe|full)' "$files/$broker.conf" | cut -d= -f2) || true
+    present=$(present_file "$broker")
+    [[ -n $chosen ]] || chosen=$(grep -sxE 'tidemarkMode=(observe|full)' "$present" | cut -d= -f2) || true
     [[ -n $chosen ]] || ! compgen -G "$lib/tidemark-broker*.jar" >/dev/null ||
         refuse "without Java, this needs --mode with the broker's mode." 2
-    printf '%s\n' "name=$broker" "mode=${chosen:-observe}" process= lacks_jar=1
+    printf '%s\n' "name=$broker" "present=${present##*/}" "mode=${chosen:-observe}" process= lacks_jar=1
     running=$(broker_processes | xargs -r stat -c %u 2>/dev/null | sort -u) || true
     if [[ -n $user ]]; then
         printf '%s\n' "user=$user" reason=

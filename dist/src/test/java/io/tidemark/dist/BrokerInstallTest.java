@@ -1,6 +1,7 @@
 package io.tidemark.dist;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,7 +11,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -192,6 +196,104 @@ class BrokerInstallTest {
         run("printf 'conf/broker.conf\\r\\nconf/slave.conf' >mq/conf/tidemark/used-by");
 
         assertThat(run(INSTALL + " --undo; ls mq/lib")).contains("stays for conf/slave.conf", "tidemark-broker");
+    }
+
+    /**
+     * A step is a replica with a mode or "undo", or "old" with the replicas for which release 0.9.0 has installed the full mode. After each
+     * step, only its replica may have changed.
+     */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "slave full, broker observe, slave undo, broker full, slave observe, broker undo, slave undo",
+                "broker full, other observe, slave full, broker undo, other undo, broker observe, slave undo",
+                "old broker slave, slave undo, broker observe, slave full, broker undo, slave undo",
+                "old broker slave other, broker observe, other undo, slave undo",
+                "old broker, slave observe, broker undo"
+            })
+    void aStepForOneReplicaChangesNoOther(String steps) {
+        addSlave();
+        run("printf '%s\\n' brokerName=eu-2 listenPort=12911 >mq/conf/other.conf");
+        Map<String, String> expected = modes();
+        for (String step : steps.split(", ", -1)) {
+            String[] words = step.split(" ", -1);
+            if (words[0].equals("old")) {
+                installAsOldRelease(step.substring("old ".length()));
+                expected = modes();
+                continue;
+            }
+            boolean isUndo = words[1].equals("undo");
+            run(INSTALL.replace("broker.conf", words[0] + ".conf") + (isUndo ? " --undo" : " --mode " + words[1]));
+            expected.put(words[0], isUndo ? "off" : words[1]);
+
+            assertThat(modes()).as(step).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void undoKeepsThePlugInOfARunningMasterThatAnOldInstallationCovered() throws IOException {
+        addSlave();
+        installAsOldRelease("slave");
+        startBroker("mq", "-c mq/conf/broker.conf 4<" + run("echo mq/lib/tidemark-broker*.jar"));
+
+        run(INSTALL.replace("broker.conf", "slave.conf") + " --undo");
+
+        assertThat(List.of(modeOf("broker"), modeOf("slave"))).containsExactly("full", "off");
+        assertThat(run(INSTALL + " --undo; ls mq/lib")).doesNotContain("tidemark-broker");
+    }
+
+    @Test
+    void undoReplacesAJarThatWouldIgnoreIt() {
+        addSlave();
+        installAsOldRelease("broker slave");
+        run("echo old >mq/lib/tidemark-broker*.jar");
+
+        assertThat(run(NO_JAVA + INSTALL.replace("broker.conf", "slave.conf") + " --undo --name eu-1"))
+                .contains("gets the new jar");
+        assertThat(List.of(modeOf("broker"), modeOf("slave"))).containsExactly("full", "off");
+    }
+
+    @Test
+    void undoKeepsThePlugInOfABrokerThatWasInstalledByHand() {
+        run(INSTALL + "; echo brokerName=eu-2 >mq/conf/other.conf");
+        run("echo tidemarkServers=127.0.0.1:" + port + " >mq/conf/tidemark/eu-2.conf");
+
+        run(INSTALL + " --undo");
+
+        assertThat(List.of(modeOf("broker"), modeOf("other"))).containsExactly("off", "full");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mv", "cp"})
+    void brokerKeepsThePlugInWithItsFileInAnotherPlace(String command) {
+        run(INSTALL + " --mode full; " + command + " mq/conf/{broker,next}.conf");
+
+        assertThat(modeOf("next")).isEqualTo("full");
+    }
+
+    private void addSlave() {
+        run("printf '%s\\n' brokerName=eu-1 listenPort=11911 storePathRootDir=/other >mq/conf/slave.conf");
+    }
+
+    /** Leaves the files of release 0.9.0, which has one settings file for each brokerName. */
+    private void installAsOldRelease(String replicas) {
+        run(INSTALL + " --mode full; cd mq/conf/tidemark; sed -i '/^#/d' eu-1.conf");
+        run("cd mq/conf/tidemark; printf 'conf/%s.conf\\n' " + replicas + " >used-by");
+        run("cd mq/conf/tidemark; ! grep -q other used-by || cp eu-1.conf eu-2.conf");
+    }
+
+    private Map<String, String> modes() {
+        return Stream.of("broker", "slave", "other")
+                .collect(toMap(replica -> replica, this::modeOf, (first, second) -> first, HashMap::new));
+    }
+
+    /** Returns the mode in which a replica would start, as the installed jar's test of the settings sees it. */
+    private String modeOf(String replica) {
+        String test = run("jar=$(echo mq/lib/tidemark-broker*.jar); [[ -e $jar ]] || { echo no jar; exit; }; '"
+                + System.getProperty("java.home") + "/bin/java' -jar $jar mq/conf/" + replica + ".conf || true");
+        return test.equals("no jar") || test.contains("the plug-in does nothing")
+                ? "off"
+                : test.replaceFirst("(?s).*settings: brokerName=\\S+ (\\w+) mode.*", "$1");
     }
 
     @Test

@@ -13,10 +13,13 @@ import io.tidemark.broker.sync.ReplicatorThreads;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Collections;
 import java.util.Properties;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.BrokerPathConfigHelper;
+import org.jspecify.annotations.Nullable;
 
 /** Installs the plug-in in a broker that has loaded its store but has not started. It leaves the wiring to three assemblies, and handles their failures. */
 public final class Installation {
@@ -33,10 +36,9 @@ public final class Installation {
         try {
             Properties ofBroker = brokerConf(controller);
             mayBeStrict |= isStrict(ofBroker);
-            Properties brokerConf = OwnFile.addTo(
-                    ofBroker,
-                    OwnFile.of(
-                            OwnFile.rocketMqHome(), controller.getBrokerConfig().getBrokerName()));
+            Path ownFile = OwnFile.of(
+                    OwnFile.rocketMqHome(), controller.getBrokerConfig().getBrokerName(), startedWith(controller));
+            Properties brokerConf = OwnFile.addTo(ofBroker, ownFile);
             mayBeStrict |= isStrict(brokerConf);
             PluginJars.warnIfSeveral(loader, logger);
             RocketMqVersion version = RocketMqVersion.current();
@@ -49,7 +51,7 @@ public final class Installation {
             }
             mayBeStrict = settings != null && settings.strict;
             if (settings == null) {
-                stayInactive(controller, brokerConf, logger);
+                stayInactive(controller, brokerConf, ownFile, logger);
             } else {
                 settings.warnings().forEach(logger::warn);
                 hooks = new Hooks(logger);
@@ -75,11 +77,15 @@ public final class Installation {
         return Boolean.parseBoolean(settings.getProperty("tidemarkStrict", "").trim());
     }
 
-    private static void stayInactive(BrokerController controller, Properties brokerConf, PluginLog logger) {
+    private static void stayInactive(
+            BrokerController controller, Properties brokerConf, @Nullable Path ownFile, PluginLog logger) {
         String cause = PluginSettings.explainMissingServers(brokerConf, System.getProperties());
+        if (cause == null && ownFile == null) {
+            cause = "the plug-in does nothing. " + OwnFile.OF_OTHERS;
+        }
         if (cause == null) {
-            logger.info("tidemarkServers is set neither in broker.conf nor in conf/tidemark/"
-                    + controller.getBrokerConfig().getBrokerName() + ".conf, so the plug-in does nothing");
+            logger.info("tidemarkServers is set neither in broker.conf nor in " + ownFile
+                    + ", so the plug-in does nothing");
         } else {
             logger.warn(cause);
             showCause(controller, cause, logger);
@@ -96,12 +102,24 @@ public final class Installation {
 
     /** Returns the broker's settings. A broker in a container registers them only later, but knows its file. */
     private static Properties brokerConf(BrokerController controller) throws IOException {
+        Path file = fileInContainer(controller);
+        return file == null
+                ? (Properties) Symbol.ALL_SETTINGS.get(Symbol.CONFIGURATION.get(controller))
+                : PluginSettings.read(file);
+    }
+
+    /** Returns the broker's settings file. Without -c, that is a default, which need not exist. */
+    private static Path startedWith(BrokerController controller) {
+        Path file = fileInContainer(controller);
+        return file == null ? Paths.get(BrokerPathConfigHelper.getBrokerConfigPath()) : file;
+    }
+
+    /** Outside a container, brokerConfigPath is only where updateBrokerConfig saves, and may be empty. */
+    private static @Nullable Path fileInContainer(BrokerController controller) {
         Object file = Symbol.SETTINGS_FILE.call(controller.getBrokerConfig());
-        // Outside a container, brokerConfigPath is only where updateBrokerConfig saves, and may be empty.
-        if (file == null || !Symbol.IN_CONTAINER.isTrue(controller.getBrokerConfig())) {
-            return (Properties) Symbol.ALL_SETTINGS.get(Symbol.CONFIGURATION.get(controller));
-        }
-        return PluginSettings.read(Paths.get(file.toString()));
+        return file == null || !Symbol.IN_CONTAINER.isTrue(controller.getBrokerConfig())
+                ? null
+                : Paths.get(file.toString());
     }
 
     private static void start(

@@ -1,12 +1,16 @@
 package io.tidemark.broker.installer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.broker.settings.OwnFile;
+import io.tidemark.broker.settings.WrittenSettings;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Arrays;
@@ -56,9 +60,33 @@ public final class Installer {
                 return probe();
             case "plan":
                 return new Plan(request, warning -> print("WARNING: " + warning)).make(proc);
+            case "users":
+                return runningUsers();
             default:
                 throw Refusal.ofUsage("unknown command " + command + ".");
         }
+    }
+
+    /** Returns a line with the settings file of each other broker that runs with this directory's plug-in, and is to keep it. */
+    private String runningUsers() throws IOException, Refusal {
+        StringBuilder lines = new StringBuilder();
+        for (RunningBroker broker : RunningBroker.all(proc)) {
+            if (!broker.confName().isEmpty()
+                    && !broker.runsWith(request.conf())
+                    && broker.runsFrom(request.home())
+                    && !broker.pluginHomes().isEmpty()
+                    && Files.isRegularFile(broker.conf())) {
+                BrokerConf conf = BrokerConf.read(broker.conf());
+                Path own = OwnFile.of(
+                        request.home().directory, conf.ofRocketMq("brokerName", request.text("host")), broker.conf());
+                if (!new WrittenSettings(OwnFile.addTo(conf.settings, own), broker.overrides())
+                        .servers()
+                        .isEmpty()) {
+                    lines.append(broker.conf()).append('\n');
+                }
+            }
+        }
+        return new String(lines.toString().getBytes(UTF_8), ISO_8859_1);
     }
 
     /** Succeeds if this Java can do the other commands. A JVM cannot open a name that its locale does not decode. */

@@ -46,7 +46,9 @@ final class Plan {
             processes.checkOverrides(broker, mode);
         }
         BrokerUser user = processes.chooseUser(broker);
+        Path present = OwnFile.of(request.home().directory, name, request.conf());
         return "name=" + name
+                + "\npresent=" + (present == null ? "" : present.getFileName())
                 + "\nmode=" + mode
                 + "\nuser=" + Integer.toUnsignedString(user.id)
                 + "\nreason=" + user.reason
@@ -59,8 +61,8 @@ final class Plan {
     /** Returns the settings of the plug-in that the broker has now. Without a jar, a broker.conf that names servers has them from an earlier one. */
     private WrittenSettings present(String name, List<RocketMqHome> homes) throws IOException {
         for (RocketMqHome home : homes) {
-            Path own = OwnFile.of(home.directory, name);
-            if (home.hasPlugin() || Files.exists(own)) {
+            Path own = OwnFile.of(home.directory, name, request.conf());
+            if (home.hasPlugin() || (own != null && Files.exists(own))) {
                 return new WrittenSettings(OwnFile.addTo(conf.settings, own), new Properties());
             }
         }

@@ -51,7 +51,7 @@ public final class SelfTest {
         Path ownFile;
         try {
             Properties ofBroker = PluginSettings.readAsRocketMq(Paths.get(arguments[0]));
-            ownFile = OwnFile.of(OwnFile.rocketMqHome(), brokerName(ofBroker));
+            ownFile = OwnFile.of(OwnFile.rocketMqHome(), brokerName(ofBroker), Paths.get(arguments[0]));
             brokerConf = OwnFile.addTo(ofBroker, ownFile);
         } catch (IOException | IllegalArgumentException e) {
             out.println("Cannot read the broker's settings as the user " + system.getProperty("user.name") + ": " + e);
@@ -66,7 +66,7 @@ public final class SelfTest {
         return test.hasFailed ? FAILED : PASSED;
     }
 
-    private void test(Properties brokerConf, Path ownFile, Properties system) throws InterruptedException {
+    private void test(Properties brokerConf, @Nullable Path ownFile, Properties system) throws InterruptedException {
         String hidden = PluginSettings.explainHiddenName(brokerConf, brokerName(brokerConf));
         if (hidden != null) {
             print("WARNING", "settings", "the file " + hidden);
@@ -78,8 +78,10 @@ public final class SelfTest {
             fail(
                     "settings",
                     misspelt == null ? "tidemarkServers is not set, so the plug-in does nothing" : misspelt,
-                    "Name the file that the broker gets with -c, and test the jar in its lib directory. Then install the plug-in, or set tidemarkServers in "
-                            + ownFile + ".");
+                    ownFile == null
+                            ? OwnFile.OF_OTHERS
+                            : "Name the file that the broker gets with -c, and test the jar in its lib directory. Then install the plug-in, or set tidemarkServers in "
+                                    + ownFile + ".");
             return;
         }
         String brokerName = BrokerName.inTidemark(brokerName(brokerConf));

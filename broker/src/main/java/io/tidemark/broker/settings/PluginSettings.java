@@ -1,6 +1,8 @@
 package io.tidemark.broker.settings;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -236,8 +238,24 @@ public final class PluginSettings {
                         + ". Remove the mark, or write the name that the broker has now.";
     }
 
+    /** Reads a file or a pipe, which may have no end. */
+    static byte[] readBytes(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            byte[] block = new byte[8192];
+            for (int count = in.read(block); count >= 0; count = in.read(block)) {
+                bytes.write(block, 0, count);
+                if (bytes.size() > SettingFile.BYTES_MAX) {
+                    throw new IOException(
+                            file + " is larger than " + (SettingFile.BYTES_MAX >> 20) + " MiB; correct the path");
+                }
+            }
+            return bytes.toByteArray();
+        }
+    }
+
     private static Properties read(Path brokerConf, Function<byte[], String> decoder) throws IOException {
-        byte[] bytes = Files.readAllBytes(brokerConf);
+        byte[] bytes = readBytes(brokerConf);
         if (bytes.length > 3 && (bytes[0] == 0 || bytes[1] == 0 || bytes[2] == 0 || bytes[3] == 0)) {
             throw new IOException(brokerConf + " is in UTF-16 or UTF-32, which RocketMQ cannot read; save it as UTF-8");
         }

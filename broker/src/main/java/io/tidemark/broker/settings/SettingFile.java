@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A small text file that a setting names. Its errors name the setting and the file, never the content. */
 final class SettingFile {
-    private static final int BYTES_MAX = 4 << 20;
+    static final int BYTES_MAX = 4 << 20;
 
     private final String setting;
     private final Path path;

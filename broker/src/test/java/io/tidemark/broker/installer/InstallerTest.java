@@ -56,6 +56,11 @@ class InstallerTest {
     }
 
     @Test
+    void fileWithoutAnEndIsRefused() throws IOException {
+        assertThat(plan("conf=/dev/zero")).startsWith("code 1").contains("/dev/zero is larger than 4 MiB");
+    }
+
+    @Test
     void nameBehindAByteOrderMarkIsRefusedOnlyIfTheSiteLacksTheHostsName() throws IOException {
         Files.writeString(conf, "\ufeffbrokerName=eu-1\n");
 
