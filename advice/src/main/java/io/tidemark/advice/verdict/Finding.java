@@ -33,7 +33,8 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
     static final Finding AWAITING_MASTER = unknown(
             BrokerCheck.AWAITING_MASTER,
             "The listed slaves run the plug-in, and the master has not been restarted since they started.",
-            "Install the plug-in on any other slave, and then on the master.");
+            "Install the plug-in on any other slave, and then on the master. Restart the master only after"
+                    + " 'tidemark brokers check --allow-observing' has passed.");
 
     /** Returns a member's own forecast. */
     static Finding of(MemberReport report) {

@@ -68,6 +68,7 @@ public final class ScenarioCatalog {
         all.addAll(ManualScenario.all());
         all.add(new BrokerTls());
         all.add(new GetStarted());
+        all.add(new GetStarted.WithoutCopies());
         all.add(new GetStarted.Pilot());
         all.add(new EarlierGuide());
         all.add(new SiteAddresses());

@@ -7,16 +7,26 @@ import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.Platform;
 import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.Mqadmin;
 import io.tidemark.scenarios.run.Recipe;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.ShownOutput;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.traffic.Producer;
+import io.tidemark.scenarios.traffic.Protocol;
+import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.testkit.cluster.EndedProgram;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /** Runs every command of {@code docs/get-started.md} on a master and a slave under traffic, and checks the output that it shows. */
 public final class GetStarted implements Scenario {
@@ -64,6 +74,33 @@ public final class GetStarted implements Scenario {
         }
     }
 
+    /** Runs the guide's rollout and back-out on RocketMQ 5.5.0, whose slaves copy no offsets. */
+    public static final class WithoutCopies implements Scenario {
+        @Override
+        public String name() {
+            return "get-started-5.5.0";
+        }
+
+        @Override
+        public String description() {
+            return "the guide with a POP group and a slave that lacks offsets: the check fails, and its remedy prevents the repeats";
+        }
+
+        @Override
+        public void run(Stage stage) throws Exception {
+            Recipe guide = new Recipe("get-started.md");
+            Walk walk = new Walk(stage, guide, Distribution.V5_5, Protocol.POP);
+            walk.hosts.desk().run(guide.next("scan").replaceFirst("\n.* scan .*", ""));
+            guide.nextOutput();
+            walk.installThreeNodes();
+            Mqadmin mqadmin = new Mqadmin(stage.side(BrokerKind.STOCK), Platform.V5_5);
+            walk.rollWithoutCopies("rollout", walk.next("--mode full"), walk.gate, mqadmin);
+            walk.hosts.node(1).run("tidemark brokers check --wait 5m");
+            walk.hosts.node(1).run(walk.backOutGate());
+            walk.rollWithoutCopies("back-out", guide.find("\n(sudo [^\n]* --undo)"), walk.backOutGate(), mqadmin);
+        }
+    }
+
     /** Runs the blocks of a guide, without the steps of other pages. */
     static void follow(Stage stage, Recipe guide) throws Exception {
         Walk walk = new Walk(stage, guide);
@@ -91,22 +128,27 @@ public final class GetStarted implements Scenario {
         private final String nameServer;
 
         Walk(Stage stage, Recipe guide) throws Exception {
+            this(stage, guide, Distribution.V5_3, Protocol.PULL);
+        }
+
+        Walk(Stage stage, Recipe guide, Distribution release, Protocol protocol) throws Exception {
             this.guide = guide;
             report = stage.report();
             hosts = Hosts.boot(stage);
             Replication.Controller replication = Replication.Controller.onFreePort(false);
-            stage.launchNameServer(Distribution.V5_3, replication.nameServerSettings());
+            stage.launchNameServer(release, replication.nameServerSettings());
             stage.nameServer().awaitStarted();
             nameServer = stage.nameServer().address();
             while (homes.size() < 2) {
-                homes.add(new LinkedRocketMq(stage, "broker-stock", Distribution.V5_3));
+                homes.add(new LinkedRocketMq(stage, "broker-stock", release));
             }
             List<Broker> members = homes.stream().map(LinkedRocketMq::broker).toList();
             members.forEach(replication::configure);
+            members.forEach(member -> member.set("timerWheelEnable", protocol == Protocol.POP));
             replicas = new ReplicaSet(stage.side(BrokerKind.STOCK), replication, members);
             members.forEach(Broker::keepSettingsFile);
             brokerName = replicas.awaitMaster().name();
-            traffic = replicas.traffic(replicas.awaitMaster());
+            traffic = replicas.traffic(replicas.awaitMaster(), protocol);
             traffic.start();
         }
 
@@ -221,12 +263,82 @@ public final class GetStarted implements Scenario {
         void backOut() throws Exception {
             String undo = next("--undo");
             ShownOutput removed = guide.nextOutput();
-            roll(home -> compare("--undo", removed, run(home, undo)), "");
+            Broker master = replicas.awaitMaster();
+            roll(
+                    home -> {
+                        if (home.broker().equals(master)) {
+                            report.note(hosts.node(1).run(backOutGate()));
+                        }
+                        compare("--undo", removed, run(home, undo));
+                    },
+                    "");
             follow(hosts.node(1), "brokers forget");
             report.require(
                     "no broker is left to raise an alert",
                     hosts.node(1).tryRun("tidemark brokers check").code() == 5);
             requireEqual("the blocks that did not run", guide.remaining(), List.of());
+        }
+
+        String backOutGate() throws IOException {
+            return new Recipe("get-started.md")
+                    .find("`(sudo tidemark brokers check [^`]*--before-restart[^`]*)`")
+                    .replace("broker-a", brokerName);
+        }
+
+        /** Changes the slave and then the master. In between, it follows the remedy that the failed check prints. */
+        void rollWithoutCopies(String title, String change, String check, Mqadmin mqadmin) throws Exception {
+            Broker master = replicas.awaitMaster();
+            homes.sort(Comparator.comparing(home -> home.broker().equals(master)));
+            Broker slave = homes.get(0).broker();
+            int repeatedBefore = repeated();
+            run(homes.get(0), change);
+            restart(slave);
+            EndedProgram refusal = hosts.node(1).tryRun(check);
+            report.note("the check printed:\n" + refusal.said());
+            List<String[]> commands = refusal.said()
+                    .lines()
+                    .filter(line -> line.contains("sh bin/mqadmin "))
+                    .map(line -> line.replaceFirst(".*sh bin/mqadmin ", "").split(" ", -1))
+                    .toList();
+            boolean isRefused = refusal.code() == 1 && commands.size() == 2;
+            report.require(title + ": the check fails, and names the remedy", isRefused);
+            if (isRefused) {
+                mqadmin.run(commands.get(0));
+                Thread.sleep(Duration.ofMinutes(1).toMillis());
+                slave.stop();
+                Path file = Path.of("config/consumerOffset.json");
+                run(
+                        homes.get(0),
+                        "cp " + homes.get(1).store().resolve(file) + " "
+                                + homes.get(0).store().resolve(file));
+                replicas.startKilledMembers();
+                report.note(hosts.node(1).run(check));
+            }
+            replicas.awaitReplicated(master);
+            run(homes.get(1), change);
+            restart(master);
+            if (isRefused) {
+                mqadmin.run(commands.get(1));
+            }
+            replicas.awaitReplicated(replicas.awaitMaster());
+            traffic.awaitFlow();
+            Tally tally = traffic.drain(replicas.awaitMaster());
+            int repeated = repeated() - repeatedBefore;
+            report.require(title + ": " + tally.skipped() + " messages were skipped", tally.skipped() == 0);
+            report.require(
+                    title + ": " + repeated + " messages were repeated, at most a second's",
+                    repeated <= Producer.MESSAGES_PER_SECOND);
+            traffic.producer().start();
+        }
+
+        private int repeated() throws IOException {
+            List<Long> consumed = traffic.consumer().journal().consumed();
+            return consumed.size() - Set.copyOf(consumed).size();
+        }
+
+        private void restart(Broker broker) throws Exception {
+            broker.stop();
+            replicas.startKilledMembers();
         }
 
         void secondPilot() throws Exception {
@@ -268,8 +380,7 @@ public final class GetStarted implements Scenario {
             homes.sort(Comparator.comparing(home -> home.broker().equals(master)));
             for (LinkedRocketMq home : homes) {
                 step.run(home);
-                home.broker().stop();
-                replicas.startKilledMembers();
+                restart(home.broker());
                 outputs.add(hosts.node(1).run(check));
                 replicas.awaitReplicated(replicas.awaitMaster());
             }
