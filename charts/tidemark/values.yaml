@@ -22,8 +22,8 @@ fullnameOverride: ""
 clusterDomain: cluster.local
 
 bootstrap:
-  # Whether "helm install" runs a Job that bootstraps the cluster. "helm upgrade" never does. Turn it off before a
-  # restore, and after the first sync of a tool that uses "helm template".
+  # Whether the first "helm install" runs a Job that bootstraps the cluster. "helm upgrade", "helm template" and Argo CD
+  # never do. Turn it off before a restore.
   enabled: true
   # For each of the Job's attempts.
   timeoutSeconds: 600

@@ -6,7 +6,7 @@
   {{- end -}}
   {{- include "tidemark.requireAnonymousClosed" . -}}
 {{- else if and (include "tidemark.generatedSecrets" . | fromYaml) (not .Values.useExistingSecrets) -}}
-  {{- fail `Helm cannot see the cluster, as in "helm template" and Argo CD, so each render would make new certificates and accounts and lock out the brokers. Choose one of these:
+  {{- fail `Helm cannot see the cluster, as in "helm template" and Argo CD, so it cannot check whether new certificates and accounts would lock out the brokers. Choose one of these:
   - Create the chart's Secrets once, and set useExistingSecrets=true. See "Argo CD and helm template" in docs/operating/kubernetes.md, which also covers a release that runs without TLS or accounts.
   - Name your own Secrets in tls.client.secretName, tls.raft.secretName, tls.http.secretName and accounts.secretName.
   - Run without TLS and accounts: set allowAnyoneToChangeOffsets=true.
@@ -66,7 +66,7 @@ For a preview of "helm install" or "helm upgrade", use --dry-run=server` -}}
         {{- end -}}
       {{- end -}}
     {{- else if and (not $new) (eq $old (include "tidemark.generatedName" (list $ $volume))) -}}
-      {{- fail (printf "these values would turn off %s, which the brokers or nodes use now. To admit clients without credentials too, set allowAnyoneToChangeOffsets=true together with prepareToClose=true. To turn it off anyway, set lockOutClients=true" $protection) -}}
+      {{- fail (printf `these values would turn off %s, which the brokers or nodes use now. To admit clients without credentials too, set allowAnyoneToChangeOffsets=true together with prepareToClose=true. After that rollout, add the line anonymous.*@*=ADMIN to the accounts file, if there is one; see "Change the accounts" in docs/operating/kubernetes.md. To turn it off anyway, set lockOutClients=true` $protection) -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}

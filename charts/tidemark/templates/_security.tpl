@@ -49,17 +49,6 @@ accounts: {{ quote .Values.accounts.secretName }}
 {{ if lookup "apps/v1" "StatefulSet" .Release.Namespace "" }}true{{ end }}
 {{- end }}
 
-{{/* Converts an RSA key from PKCS #1, which Helm generates, to PKCS #8, by adding the header of RFC 5208. */}}
-{{- define "tidemark.pkcs8" -}}
-{{- $key := regexReplaceAll `-----.*-----|\s` . "" | b64dec -}}
-{{- $header := printf "3082%04x020100300d06092a864886f70d01010105000482%04x" (add (len $key) 22) (len $key) -}}
-{{- /* Percent-decoding is a template's only way from hexadecimal digits to bytes. */ -}}
-{{- $bytes := (urlParse (regexReplaceAll ".." $header "%${0}")).path -}}
------BEGIN PRIVATE KEY-----
-{{ regexFindAll ".{1,64}" (print $bytes $key | b64enc) -1 | join "\n" }}
------END PRIVATE KEY-----
-{{ end }}
-
 {{/* Takes a list of an accounts file's text and an account. Returns the account's secret key, if it has one. */}}
 {{- define "tidemark.secretKey" -}}
 {{- $line := regexFind (printf `(?m)^[ \t]*%s\.secretKey[ \t]*=[ \t]*\S+` (last .)) (first .) -}}

@@ -1,18 +1,12 @@
 {{- /*
 The nodes never bootstrap by themselves, so lost volumes cannot turn into an empty cluster. This is not a post-install
-hook: with --wait, Helm runs hooks after the pods are ready, and the pods wait for this Job. It has no TTL, because a
-GitOps tool would create a deleted Job again. An upgrade cannot tell a cluster that never formed from one that was
-bootstrapped by hand and then lost its volumes, so it leaves the decision to the operator; see NOTES.txt.
+hook: with --wait, Helm runs hooks after the pods are ready, and the pods wait for this Job.
+An upgrade cannot tell a cluster that never formed from one that was bootstrapped by hand and then lost its volumes, so it
+leaves the decision to the operator; see NOTES.txt.
 */ -}}
-{{- if and .Values.bootstrap.enabled .Release.IsInstall (not .Values.maintenance) }}
+{{- if include "tidemark.bootstraps" . }}
+{{- include "tidemark.requireFirstInstallation" . }}
 {{- $secrets := include "tidemark.clientSecrets" (list . "admin") }}
-{{- if not (or .Values.useExistingSecrets (include "tidemark.hasVolumes" .)) }}
-  {{- range include "tidemark.generatedSecrets" . | fromYaml }}
-    {{- if lookup "v1" "Secret" $.Release.Namespace . }}
-      {{- fail (printf "the Secret %s is left from an earlier installation whose volumes are gone, and a bootstrap would replace that cluster with an empty one. To restore a backup, add --set bootstrap.enabled=false. To start without offsets and with new credentials, first run: kubectl delete secret --namespace %s --selector tidemark.io/generated-for=%s" . $.Release.Namespace $.Release.Name) }}
-    {{- end }}
-  {{- end }}
-{{- end }}
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -2,6 +2,8 @@
 # Starts Kubernetes with one kubelet in the test host. Source this file; do not run it. Each program logs to /var/log.
 
 readonly host_address=10.244.0.1
+# There is no kube-proxy, so the host itself has the address and the port of the Service "kubernetes".
+readonly api_address=10.244.255.1
 readonly pki=/etc/kubernetes
 export KUBECONFIG=$pki/admin.conf
 
@@ -39,6 +41,7 @@ require_isolation() {
 make_network() {
     ip link add pods address 02:00:00:00:00:01 type bridge
     ip address add "$host_address/16" dev pods
+    ip address add "$api_address/32" dev pods
     ip link set pods up
     mkdir -p /etc/cni/net.d
     cat >/etc/cni/net.d/pods.conf <<EOF
@@ -47,21 +50,21 @@ EOF
 }
 
 start_control_plane() {
-    make_certificate $pki /O=system:masters/CN=admin "IP:$host_address"
+    make_certificate $pki /O=system:masters/CN=admin "IP:$host_address,IP:$api_address"
     cat >"$KUBECONFIG" <<EOF
 current-context: test
 contexts: [{name: test, context: {cluster: test, user: admin}}]
-clusters: [{name: test, cluster: {server: "https://$host_address:6443", certificate-authority: $pki/ca.crt}}]
+clusters: [{name: test, cluster: {server: "https://$host_address:443", certificate-authority: $pki/ca.crt}}]
 users: [{name: admin, user: {client-certificate: $pki/tls.crt, client-key: $pki/tls.key}}]
 EOF
     daemon etcd --data-dir /run/etcd
     daemon kube-apiserver --etcd-servers http://127.0.0.1:2379 --advertise-address $host_address \
-        --service-cluster-ip-range 10.96.0.0/24 --client-ca-file $pki/ca.crt \
+        --secure-port 443 --service-cluster-ip-range 10.244.255.0/24 --client-ca-file $pki/ca.crt \
         --tls-cert-file $pki/tls.crt --tls-private-key-file $pki/tls.key \
         --kubelet-client-certificate $pki/tls.crt --kubelet-client-key $pki/tls.key \
         --service-account-issuer test --service-account-key-file $pki/tls.crt --service-account-signing-key-file $pki/tls.key
     await kubectl get --raw /readyz
-    daemon kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0
+    daemon kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 --root-ca-file $pki/ca.crt
     daemon kube-scheduler --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0
 }
 

@@ -157,11 +157,14 @@ installs_from_a_template() {
         resources: {requests: {cpu: 250m}}, useExistingSecrets: true}' >values.yaml
     fails_with 'cannot see the cluster' helm template tidemark charts/tidemark
 
-    follow 'Argo CD and helm template'
+    follow 'Argo CD and helm template' 1
     generated_secrets >secrets.sum
     for _ in 1 2; do helm template tidemark charts/tidemark --values values.yaml | kubectl apply --filename -; done
+    prints '^$' kubectl get jobs --output name
+    await kubectl exec tidemark-0 -- true
+    follow 'Argo CD and helm template' 2
 
     await_healthy
-    fails_with 'could not find template' follow 'Argo CD and helm template'
+    fails_with 'could not find template' follow 'Argo CD and helm template' 1
     check_secrets_kept
 }

@@ -72,7 +72,7 @@ upgrade_release() { # VALUES
 }
 
 repairs_a_failed_installation() {
-    fails_with 'INSTALLATION FAILED' install_release --set image.tag=wrong --timeout 10s
+    fails_with 'INSTALLATION FAILED' install_release --set image.tag=wrong,allowAnyoneToChangeOffsets=true --timeout 10s
     await pods 'length == 3 and all(.status.containerStatuses[0].state.waiting.reason == "ErrImageNeverPull")'
     upgrade_release image.tag=
     quoted 'helm get notes tidemark' | run_commands | sed -n '/kubectl delete pod/,/^$/p' | run_commands
@@ -256,7 +256,7 @@ changes_the_volumes() {
 resumes_after_an_uninstall() {
     follow Uninstall 1
     install_release
-    kubectl wait --for=condition=Complete job/tidemark-bootstrap --timeout 2m
+    prints '^$' kubectl get jobs --output name
     await_healthy
     check_secrets_kept
     check_offsets

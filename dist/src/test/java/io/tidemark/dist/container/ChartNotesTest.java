@@ -61,8 +61,10 @@ class ChartNotesTest {
     }
 
     @Test
-    void neitherAnInstallationNorMaintenanceOffersTheCommand() {
-        assertThat(notes()).doesNotContain(BOOTSTRAP);
+    void neitherAnInstallationNorMaintenanceOffersTheCommand() throws IOException {
+        try (KubernetesApi api = new KubernetesApi(directory)) {
+            assertThat(api.render(chart).requireSuccess()).doesNotContain(BOOTSTRAP);
+        }
         assertThat(notes("--is-upgrade", "--set=maintenance=true")).doesNotContain(BOOTSTRAP);
     }
 

@@ -105,13 +105,27 @@ class ChartSecurityTest {
                         "monitor.secretKey=" + file(release, "tidemark-monitor", "password"));
     }
 
-    /** Helm neither deletes hooks with the release nor restores them in a rollback. */
+    /** "helm install --debug" prints all that is rendered, and the release's record stores it. */
+    @Test
+    void noRenderHasAKey() {
+        assertThat(rendered()).doesNotContain("kind: Secret");
+        Release release = api.apply();
+        api.delete("Secret", CLIENT);
+        api.delete("Secret", BROKER);
+
+        String renewal = rendered(UPGRADE);
+
+        assertThat(renewal).doesNotContain("kind: Secret", file(release, BROKER, "broker.secret"));
+        release.all("Secret").stream()
+                .flatMap(secret -> secret.path("data").valueStream())
+                .forEach(data -> assertThat(renewal).doesNotContain(data.asText()));
+    }
+
     @Test
     void noLaterRenderTouchesTheSecrets() {
-        assertThat(api.apply().all("Secret"))
-                .isNotEmpty()
-                .allMatch(secret -> secret.findValuesAsText("helm.sh/hook").equals(List.of("pre-install,pre-upgrade")));
+        assertThat(api.apply().secrets()).isNotEmpty();
 
+        assertThat(rendered(UPGRADE)).doesNotContain("kind: Role");
         assertThat(api.apply(UPGRADE, "--set=replicas=5").secrets()).isEmpty();
         uninstallAndKeepVolumes();
         assertThat(api.apply().secrets()).isEmpty();
@@ -254,6 +268,34 @@ class ChartSecurityTest {
     }
 
     @Test
+    void theAdviceForAClosedReleaseAdmitsAnonymousClients() {
+        Release closed = api.apply();
+        String line = "anonymous.*@*=ADMIN";
+        assertThat(failure(UPGRADE, OPEN)).contains("prepareToClose=true", "add the line " + line);
+
+        assertThat(api.apply(UPGRADE, PREPARE).environment(NODES, "tidemark-0"))
+                .containsEntry("TIDEMARK_TLS_SERVER_MODE", "permissive")
+                .containsEntry("TIDEMARK_ALLOW_ANYONE_TO_CHANGE_OFFSETS", "true");
+        putAccounts(ACCOUNTS, file(closed, ACCOUNTS, "accounts.conf") + line);
+        assertThat(api.apply(UPGRADE, PREPARE).secrets()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OPEN, Release.SECURED, "--set=useExistingSecrets=true"})
+    void noSecondInstallationAndNoSyncBootstraps(String values) {
+        assertThat(Tools.run(Release.plainCommand(Path.of(Release.CHART), values)))
+                .doesNotContain("cluster form");
+        assertThat(api.apply(values).all("Job")).hasSize(1);
+
+        api.delete(NODES, "tidemark");
+        assertThat(failure(values)).contains("bootstrap.enabled=false", "configmap --namespace");
+
+        // Kubernetes has replaced the lost volumes with empty ones.
+        putVolume();
+        assertThat(api.apply(values, "--set=lockOutClients=true").all("Job")).isEmpty();
+    }
+
+    @Test
     void anInstallationAfterTheLossOfAllVolumesBootstrapsNoEmptyCluster() {
         api.apply();
         api.delete(NODES, "tidemark");
@@ -279,6 +321,14 @@ class ChartSecurityTest {
 
     private void uninstallAndKeepVolumes() {
         api.delete(NODES, "tidemark");
+        putVolume();
+    }
+
+    private String rendered(String... options) {
+        return api.render(Path.of(Release.CHART), options).requireSuccess();
+    }
+
+    private void putVolume() {
         api.put(Tools.json("""
                 {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data-tidemark-1"}}"""));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.testkit.cluster.EndedProgram;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChartTest {
 
     private static final String NODES = "StatefulSet";
+
+    @TempDir
+    Path directory;
 
     @BeforeEach
     void needsHelm() {
@@ -72,13 +76,13 @@ class ChartTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--is-upgrade", "--set=bootstrap.enabled=false", "--set=maintenance=true"})
-    void onlyAPlainInstallationBootstraps(String option) {
-        assertThat(Release.render(option).all("Job")).isEmpty();
+    void onlyAPlainInstallationBootstraps(String option) throws IOException {
+        assertThat(install(option).all("Job")).isEmpty();
     }
 
     @Test
-    void nothingWaitsForReadinessBeforeTheClusterExists() {
-        Release release = Release.render();
+    void nothingWaitsForReadinessBeforeTheClusterExists() throws IOException {
+        Release release = install("--set=replicas=3");
 
         assertThat(release.only(NODES).at("/spec/podManagementPolicy").asText()).isEqualTo("Parallel");
         assertThat(release.all("Service"))
@@ -113,10 +117,14 @@ class ChartTest {
     /** The kubelet can verify runAsNonRoot only for a numeric user, and RocketMQ's image has a named one. */
     @Test
     void everyPodHasTheFieldsThatRestrictedPodSecurityRequires() throws IOException {
-        Release release = Release.render();
-        JsonNode broker = exampleBroker();
+        List<JsonNode> pods = new ArrayList<>(List.of(exampleBroker().path("spec")));
+        try (KubernetesApi api = new KubernetesApi(directory)) {
+            Tools.manifests(api.render(Path.of(Release.CHART)).requireSuccess())
+                    .forEach(object -> pods.addAll(object.findParents("containers")));
+        }
 
-        for (JsonNode pod : List.of(release.pod(NODES), release.pod("Job"), broker.path("spec"))) {
+        assertThat(pods).hasSize(4);
+        for (JsonNode pod : pods) {
             assertThat(pod.at("/securityContext/runAsNonRoot").asBoolean()).isTrue();
             assertThat(pod.at("/securityContext/runAsUser").asInt()).isPositive();
             assertThat(pod.at("/securityContext/seccompProfile/type").asText()).isEqualTo("RuntimeDefault");
@@ -175,10 +183,10 @@ class ChartTest {
     }
 
     @Test
-    void claimTurnsOnBackupsWithTheAdministratorOfOwnAccounts() {
+    void claimTurnsOnBackupsWithTheAdministratorOfOwnAccounts() throws IOException {
         assertThat(Release.render().all("CronJob")).isEmpty();
 
-        Release release = Release.render(Release.SECURED + ",backup.claimName=saved,backup.keep=7");
+        Release release = install(Release.SECURED + ",backup.claimName=saved,backup.keep=7");
 
         JsonNode pod = release.only("CronJob").at("/spec/jobTemplate/spec/template/spec");
         JsonNode container = pod.at("/containers/0");
@@ -194,6 +202,13 @@ class ChartTest {
                 .isEqualTo(pod.path("volumes").findValuesAsText("name"));
         assertThat(pod.findValuesAsText("claimName")).containsExactly("saved");
         assertThat(pod.path("securityContext")).isEqualTo(release.pod(NODES).path("securityContext"));
+    }
+
+    /** Only a render that sees the cluster has the bootstrap Job. */
+    private Release install(String option) throws IOException {
+        try (KubernetesApi api = new KubernetesApi(directory)) {
+            return api.apply("--set=useExistingSecrets=true", option);
+        }
     }
 
     private static JsonNode exampleBroker() throws IOException {

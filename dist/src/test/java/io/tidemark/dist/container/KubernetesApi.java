@@ -2,10 +2,13 @@ package io.tidemark.dist.container;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.partitioningBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.tidemark.testkit.cluster.EndedProgram;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.security.GeneralSecurityException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,7 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class KubernetesApi implements AutoCloseable {
 
     private static final Map<String, List<String>> KINDS = Map.of(
-            "v1", List.of("ConfigMap", "PersistentVolumeClaim", "Pod", "Secret", "Service"),
+            "v1", List.of("ConfigMap", "PersistentVolumeClaim", "Pod", "Secret", "Service", "ServiceAccount"),
+            "rbac.authorization.k8s.io/v1", List.of("Role", "RoleBinding"),
             "apps/v1", List.of("StatefulSet"),
             "batch/v1", List.of("CronJob", "Job"),
             "policy/v1", List.of("PodDisruptionBudget"),
@@ -112,12 +116,29 @@ final class KubernetesApi implements AutoCloseable {
         return EndedProgram.of(helm, "");
     }
 
-    /** Renders the chart, and stores its objects. */
+    /** Returns a Secret, or the missing node. */
+    JsonNode secret(String name) {
+        String found = resources.get("/api/v1/namespaces/default/secrets/" + name);
+        return found == null ? MissingNode.getInstance() : Tools.json(found);
+    }
+
+    /** Renders the chart, runs its Job for the Secrets, and stores its objects. The result has the written Secrets instead of that Job. */
     Release apply(String... options) {
-        Release release = new Release(
-                Tools.manifests(render(Path.of(Release.CHART), options).requireSuccess()));
-        release.objects().forEach(this::put);
-        return release;
+        Map<Boolean, List<JsonNode>> parts =
+                Tools.manifests(render(Path.of(Release.CHART), options).requireSuccess()).stream()
+                        .collect(partitioningBy(
+                                object -> object.at("/metadata/name").asText().endsWith("-secrets")));
+        List<JsonNode> objects = new ArrayList<>(parts.getOrDefault(false, List.of()));
+        Release hooks = new Release(parts.getOrDefault(true, List.of()));
+        try {
+            if (!hooks.objects().isEmpty()) {
+                objects.addAll(new SecretsJob(this, hooks, config.resolveSibling(".")).run());
+            }
+        } catch (IOException | GeneralSecurityException e) {
+            throw new AssertionError("cannot run the Job for the Secrets", e);
+        }
+        objects.forEach(this::put);
+        return new Release(objects);
     }
 
     @Override
