@@ -128,27 +128,32 @@ final class RestartCheck {
                 boolean isFinal = elapsed.minus(followed.since()).compareTo(COPY_TIMEOUT) >= 0;
                 obstacle = new Obstacle(
                         "slave " + slave + " of " + broker.broker() + " has not copied its master's offsets yet",
-                        isFinal
-                                ? "Slave " + slave + " lacks " + followed.copy().lack() + ".\n"
-                                        + remedy(replicas.nameServer(), master)
-                                : "",
+                        isFinal ? "Slave " + slave + " lacks " + followed.copy().lack() + ".\n" + remedy(replicas) : "",
                         isFinal);
             }
         }
         return Optional.ofNullable(obstacle);
     }
 
-    private String remedy(String nameServer, String master) throws UnknownException {
-        String setting = ask(master, BrokerTables::settings).getOrDefault("brokerPermission", "");
-        int permission = setting.matches("[0-9]") ? Integer.parseInt(setting) : READ_AND_WRITE;
-        String update = "sh bin/mqadmin updateBrokerConfig -n " + ShellWord.quoted(nameServer) + " -b "
-                + ShellWord.quoted(master) + " -k brokerPermission -v ";
+    /** The slaves pause too, because a promoted stock slave forgets what POP groups read in its first 5 s, which would be their backlog. */
+    private String remedy(Replicas replicas) throws UnknownException {
+        StringBuilder pause = new StringBuilder();
+        StringBuilder resume = new StringBuilder();
+        for (Map.Entry<Long, String> replica : replicas.addresses().entrySet()) {
+            String setting = ask(replica.getValue(), BrokerTables::settings).getOrDefault("brokerPermission", "");
+            int permission = setting.matches("[0-9]") ? Integer.parseInt(setting) : READ_AND_WRITE;
+            String update = "\n   " + (replica.getKey() == MASTER_ID ? "Master" : "Slave")
+                    + ": sh bin/mqadmin updateBrokerConfig -n " + ShellWord.quoted(replicas.nameServer()) + " -b "
+                    + ShellWord.quoted(replica.getValue()) + " -k brokerPermission -v ";
+            pause.append(update).append(permission & ~READ);
+            resume.append(update).append(permission | READ);
+        }
         return String.join(
                 "\n",
                 "A slave of RocketMQ 5.5.0 copies no offsets. On other releases, its broker.log has the cause. Copy them by hand:",
-                "1. Pause the master's consumers, and wait for a minute. Producers continue: " + update + (permission & ~READ),
+                "1. Pause the consumers, and wait for a minute. Producers continue." + pause,
                 "2. Stop the slave. Copy config/consumerOffset.json from the master's store to the slave's. Start the slave.",
-                "3. When this check passes, restart the master. Then let it serve consumers again: " + update + (permission | READ));
+                "3. When this check passes, restart the master. When it is back, let the consumers continue." + resume);
     }
 
     private Replicas locate(BrokerVerdict broker) throws UnknownException {

@@ -70,7 +70,8 @@ public final class PemFile {
             throw new PemException(file, "cannot read the file: " + e.getMessage(), e);
         }
         if (text.length() > BYTES_MAX) {
-            throw new PemException(file, "the file is larger than " + (BYTES_MAX >> 20) + " MiB; correct the path", null);
+            throw new PemException(
+                    file, "the file is larger than " + (BYTES_MAX >> 20) + " MiB; correct the path", null);
         }
         List<Block> blocks = new ArrayList<>();
         Matcher block = BLOCK.matcher(text);

@@ -51,10 +51,12 @@ final class SecretsJob {
             for (String part : List.of("command", "args")) {
                 Tools.strings(hooks.container("Job").path(part)).forEach(word -> command.add(word.replace("$$", "$")));
             }
-            ProcessBuilder job = new ProcessBuilder(command).directory(pod.toFile()).redirectErrorStream(true);
+            ProcessBuilder job =
+                    new ProcessBuilder(command).directory(pod.toFile()).redirectErrorStream(true);
             job.environment().putAll(hooks.environment("Job", "pod"));
             job.environment().put("KUBERNETES_SERVICE_HOST", "127.0.0.1");
-            job.environment().put("KUBERNETES_SERVICE_PORT", "" + server.getAddress().getPort());
+            job.environment()
+                    .put("KUBERNETES_SERVICE_PORT", "" + server.getAddress().getPort());
             String log = EndedProgram.of(job, "").requireSuccess();
             if (!log.lines().allMatch(line -> line.matches("Wrote the Secret [-a-z]+\\."))) {
                 throw new AssertionError("the Job has printed more than the names of Secrets: " + log);
@@ -69,10 +71,14 @@ final class SecretsJob {
         for (JsonNode volume : hooks.pod("Job").path("volumes")) {
             Path mounted = Files.createDirectory(pod.resolve(volume.path("name").asText()));
             List<String> items = volume.findValuesAsText("key");
-            for (Map.Entry<String, JsonNode> file :
-                    api.secret(volume.at("/secret/secretName").asText()).path("data").properties()) {
+            for (Map.Entry<String, JsonNode> file : api.secret(
+                            volume.at("/secret/secretName").asText())
+                    .path("data")
+                    .properties()) {
                 if (items.isEmpty() || items.contains(file.getKey())) {
-                    Files.write(mounted.resolve(file.getKey()), Base64.getDecoder().decode(file.getValue().asText()));
+                    Files.write(
+                            mounted.resolve(file.getKey()),
+                            Base64.getDecoder().decode(file.getValue().asText()));
                 }
             }
         }
@@ -83,8 +89,7 @@ final class SecretsJob {
         EndedProgram.in(pod, List.of("sh", "-ec", """
                         openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=api \\
                             -addext subjectAltName=IP:127.0.0.1 -keyout key -out api/ca.crt
-                        openssl pkcs12 -export -inkey key -in api/ca.crt -passout pass:test -out store"""))
-                .requireSuccess();
+                        openssl pkcs12 -export -inkey key -in api/ca.crt -passout pass:test -out store""")).requireSuccess();
         char[] password = "test".toCharArray();
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(KeyStore.getInstance(pod.resolve("store").toFile(), password), password);

@@ -300,10 +300,11 @@ public final class GetStarted implements Scenario {
                     .filter(line -> line.contains("sh bin/mqadmin "))
                     .map(line -> line.replaceFirst(".*sh bin/mqadmin ", "").split(" ", -1))
                     .toList();
-            boolean isRefused = refusal.code() == 1 && commands.size() == 2;
+            boolean isRefused = refusal.code() == 1 && commands.size() == 4;
             report.require(title + ": the check fails, and names the remedy", isRefused);
             if (isRefused) {
                 mqadmin.run(commands.get(0));
+                mqadmin.run(commands.get(1));
                 Thread.sleep(Duration.ofMinutes(1).toMillis());
                 slave.stop();
                 Path file = Path.of("config/consumerOffset.json");
@@ -318,7 +319,8 @@ public final class GetStarted implements Scenario {
             run(homes.get(1), change);
             restart(master);
             if (isRefused) {
-                mqadmin.run(commands.get(1));
+                mqadmin.run(commands.get(2));
+                mqadmin.run(commands.get(3));
             }
             replicas.awaitReplicated(replicas.awaitMaster());
             traffic.awaitFlow();
