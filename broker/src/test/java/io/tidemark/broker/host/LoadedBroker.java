@@ -156,7 +156,7 @@ public final class LoadedBroker implements InstallationTarget {
                 .processRequest(connection, request);
     }
 
-    BrokerController controller() {
+    public BrokerController controller() {
         return controller;
     }
 

@@ -21,6 +21,7 @@ import java.util.StringJoiner;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
@@ -99,7 +100,10 @@ public final class RocketMqConsumers implements Consumers {
         offsets.forEach((queueId, offset) -> {
             Symbol.ASSIGN_RESET.call(manager, topic, group, queueId, offset);
             controller.getPopInflightMessageCounter().clearInFlightMessageNum(topic, group, queueId);
-            Symbol.WAKE_POP.call(controller.getPopMessageProcessor(), topic, group, queueId);
+            // No POP request waits on a retry topic, and RocketMQ 5.5 throws if it is woken without a message.
+            if (!topic.startsWith(MixAll.RETRY_GROUP_TOPIC_PREFIX)) {
+                Symbol.WAKE_POP.call(controller.getPopMessageProcessor(), topic, group, queueId);
+            }
         });
         return true;
     }

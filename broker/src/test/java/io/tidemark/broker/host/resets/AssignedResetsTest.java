@@ -1,0 +1,53 @@
+package io.tidemark.broker.host.resets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.host.LoadedBroker;
+import io.tidemark.broker.host.log.RocketMqLog;
+import io.tidemark.broker.host.release.RocketMqVersion;
+import io.tidemark.broker.sync.table.RowNames;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.store.DispatchRequest;
+import org.apache.rocketmq.store.MessageStore;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Assigns resets in RocketMQ's real classes. */
+@Tag("system")
+class AssignedResetsTest {
+    @Test
+    void assignsAReplayOfEachKindOfTopic(@TempDir Path store) throws Exception {
+        Properties conf = new Properties();
+        conf.putAll(Map.of(
+                "brokerIP1", "127.0.0.1",
+                "namesrvAddr", "127.0.0.1:1",
+                "mappedFileSizeCommitLog", "65536",
+                "enableCompaction", "false"));
+        try (LoadedBroker broker = new LoadedBroker(store, conf)) {
+            BrokerController controller = broker.controller();
+            RocketMqConsumers consumers =
+                    new RocketMqConsumers(controller, new RocketMqLog(controller, RocketMqVersion.current(), 0));
+            for (String topic : List.of(
+                    "orders", "%RETRY%billing", "%RETRY%billing_orders", "%RETRY%billing+orders", "%DLQ%billing")) {
+                addMessage(controller.getMessageStore(), topic);
+                String row = RowNames.of(topic, "billing");
+
+                consumers.assign(row, Map.of(0, 0L, 1, 0L));
+
+                assertThat(List.of(0, 1)).as(topic).allMatch(queueId -> consumers.isAssigned(row, queueId));
+            }
+        }
+    }
+
+    /** RocketMQ wakes requests only for a queue that has a message to deliver. */
+    private static void addMessage(MessageStore store, String topic) throws Exception {
+        store.getQueueStore()
+                .putMessagePositionInfoWrapper(new DispatchRequest(topic, 0, 0, 100, 0, 1, 0, null, null, 0, 0, null));
+        assertThat(store.getMaxOffsetInQueue(topic, 0)).isEqualTo(1);
+    }
+}
