@@ -207,6 +207,9 @@ public final class ResetAdvice {
             case OWN_OFFSET ->
                 who + " chose its own offset" + own + ". An application that does so, with seek or assign or by"
                         + " broadcasting, must be moved in the application.";
+            case FAILED ->
+                "the broker could not apply it, because RocketMQ threw an exception, which is in the broker's log. Reset only those"
+                        + " queues again.";
             case PASSED ->
                 who + " pulled messages that it was to skip, and has passed " + target
                         + " by itself. Another reset would gain nothing.";

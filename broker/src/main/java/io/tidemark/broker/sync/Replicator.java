@@ -10,6 +10,7 @@ import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.report.Attempts;
 import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.slave.SlaveTerm;
 import io.tidemark.broker.sync.term.Context;
@@ -84,6 +85,7 @@ public final class Replicator {
         this.context = new Context(broker, connections, attachTimeoutMillis, mode, environment, logger);
         this.mode = mode;
         this.errors = new InternalErrors(context);
+        context.store.attempts.reportTo(errors::reportHook);
         this.attachWait = new AttachWait(context, isStrict());
         this.gate = attachWait.gate;
         this.status = new StatusWriter(this, context, errors);
@@ -113,6 +115,10 @@ public final class Replicator {
         if (term.status.cause.isEmpty() && !stepFailed) {
             stepping.wake();
         }
+    }
+
+    public Attempts attempts() {
+        return context.store.attempts;
     }
 
     public PluginLog logger() {

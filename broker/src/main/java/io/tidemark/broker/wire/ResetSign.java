@@ -38,7 +38,9 @@ public enum ResetSign {
     /** A lite pull consumer has fetched a replay, and keeps committing its old offset. It has finished the replay, or has not begun it. */
     OLD_OFFSET(17, null),
     /** A lite pull consumer has continued from a skip's target, but had already fetched messages before it. */
-    CONTINUED_WITH_CACHE(18, QueueCause.RESET_FOLLOWED);
+    CONTINUED_WITH_CACHE(18, QueueCause.RESET_FOLLOWED),
+    /** RocketMQ has thrown each time that the broker tried to apply the reset. */
+    FAILED(19, QueueCause.RESET_LOST);
 
     final int code;
 

@@ -108,7 +108,13 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         Mode mode = observes ? Mode.OBSERVE : world.setup.strict() ? Mode.STRICT : Mode.FULL;
         this.plugin = host.jar != Host.Jar.CURRENT && !observes
                 ? null
-                : new Replicator(this, this::connect, ATTACH_TIMEOUT_MILLIS, mode, environment, environment);
+                : new Replicator(
+                        world.fault == null ? this : world.fault.wrap(Broker.class, this),
+                        this::connect,
+                        ATTACH_TIMEOUT_MILLIS,
+                        mode,
+                        environment,
+                        environment);
         store.startedWithoutJar |= plugin == null;
         store.replaced |= host.jar == Host.Jar.NONE && !startedEmpty;
         store.ranWithoutTidemark |= plugin == null;
@@ -160,7 +166,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
             retries.start(next.equals(Role.ACTING_MASTER));
         }
         if (plugin != null) {
-            plugin.tick();
+            BrokerFault.survives(plugin::tick);
         }
         if (delays.isHeld()) {
             interfere("holds delayed messages");
@@ -196,11 +202,11 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
             runReleased();
         }
         if (plugin != null) {
-            plugin.tick();
-            plugin.recordSaves();
+            BrokerFault.survives(plugin::tick);
+            BrokerFault.survives(plugin::recordSaves);
             nextFollowMillis = runThread(plugin::follow, nextFollowMillis);
             nextStepMillis = runThread(plugin::step, nextStepMillis);
-            plugin.recordSaves();
+            BrokerFault.survives(plugin::recordSaves);
             if (world.setup.bug() == Setup.Bug.CLAMP_SAVED && isMaster()) {
                 Position.GROUPS.forEach(group -> plugin.events().beforePop(RowNames.of(Position.TOPIC, group)));
             }
@@ -356,7 +362,8 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     /** Lets RocketMQ read the table for a save. The process can die before it writes the file. */
     void beginSave() {
         if (plugin != null) {
-            plugin.beforeSave(() -> world.setup.bug() == Setup.Bug.SAVE_NOT_ANNOUNCED ? Map.of() : toSave().own);
+            BrokerFault.survives(() -> plugin.beforeSave(
+                    () -> world.setup.bug() == Setup.Bug.SAVE_NOT_ANNOUNCED ? Map.of() : toSave().own));
         }
     }
 

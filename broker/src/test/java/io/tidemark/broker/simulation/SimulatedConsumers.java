@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** What one process of a broker knows of its consumers, and its ways to move them. */
 final class SimulatedConsumers extends FakeConsumers {
+    /** The only row that the peers read. They ignore a request 220 for another. */
+    private static final String READ_ROW =
+            Position.ofGroup(ResetSimulation.GROUP).get(0).row();
+
     /** A consumer that keeps running, as the broker reaches it. */
     interface Peer {
         void endLongPoll(int queueId);
@@ -71,6 +75,8 @@ final class SimulatedConsumers extends FakeConsumers {
     @Override
     public void sendReset(Client client, String row, Map<Integer, Long> offsets) {
         broker.interfere("sends a reset");
-        Objects.requireNonNull(peers.get(client.link)).receiveReset(offsets);
+        if (row.equals(READ_ROW)) {
+            Objects.requireNonNull(peers.get(client.link)).receiveReset(offsets);
+        }
     }
 }

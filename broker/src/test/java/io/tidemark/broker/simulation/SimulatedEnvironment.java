@@ -92,6 +92,10 @@ final class SimulatedEnvironment implements Environment, PluginLog {
 
     @Override
     public void error(String message, Throwable cause) {
+        if (cause instanceof BrokerFault.Thrown) {
+            info("ERROR " + message + ": " + cause.getMessage());
+            return;
+        }
         world.fail(new Violation(
                 Violation.Kind.INTERNAL_ERROR,
                 cause + " at " + Arrays.stream(cause.getStackTrace()).limit(4).toList()));

@@ -31,6 +31,10 @@ final class World {
     @Nullable
     Consumer<String> warnings;
 
+    /** If set before a broker starts, its calls can throw. */
+    @Nullable
+    BrokerFault fault;
+
     private final @Nullable List<String> trace;
     private long epoch;
     private int lastId;

@@ -26,14 +26,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
 
     public final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();
     private final Set<String> copied = new HashSet<>();
-    public final FakeConsumers consumers = new FakeConsumers() {
-        @Override
-        public boolean assign(String row, Map<Integer, Long> offsets) {
-            boolean isAssigned = super.assign(row, offsets);
-            failWith(resetFailure);
-            return isAssigned;
-        }
-    };
+    public final FakeConsumers consumers = new FakeConsumers();
     final FakeDelayLevels delayLevels = new FakeDelayLevels();
     final MemoryJournal standbyFile = new MemoryJournal();
     final List<OwnService> services = new ArrayList<>();
@@ -68,7 +61,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     volatile @Nullable Error roleFailure;
     /** If set, is thrown by {@link #isDispatched}. */
     volatile @Nullable Error logFailure;
-    /** If set, is thrown after a reset has been assigned. */
+    /** If set, is thrown by {@link #replace} while a reset is assigned. */
     volatile @Nullable Error resetFailure;
 
     volatile boolean persisted;
@@ -109,6 +102,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
 
     @Override
     public boolean replace(String row, @Nullable Map<Integer, Long> expected, Map<Integer, Long> next) {
+        failWith(consumers.assigned.isEmpty() ? null : resetFailure);
         return next.equals(
                 table.compute(row, (name, now) -> Objects.equals(now, expected) ? new ConcurrentHashMap<>(next) : now));
     }

@@ -14,7 +14,7 @@ class InternalErrorTest extends TermFixture {
     private final Running first = attachedMaster();
 
     @Test
-    void aResetThatFailsWhileAttachedIsNotAppliedAgain() {
+    void aResetThatAnErrorFollowsWhileAttachedIsNotAppliedAgain() {
         first.broker.resetFailure = missingClass;
         tidemark.reset(ROW, 0, 10);
         assertThatThrownBy(first::receiveChanges).isSameAs(missingClass);
@@ -23,7 +23,7 @@ class InternalErrorTest extends TermFixture {
     }
 
     @Test
-    void aResetThatFailsInTheMergeIsNotAppliedAgain() {
+    void aResetThatAnErrorFollowsInTheMergeIsNotAppliedAgain() {
         FakeBroker restarted = first.broker.saved();
         tidemark.reset(ROW, 0, 10);
 
@@ -31,7 +31,7 @@ class InternalErrorTest extends TermFixture {
     }
 
     @Test
-    void aResetThatFailsAfterAnOverflowIsNotAppliedAgain() {
+    void aResetThatAnErrorFollowsAfterAnOverflowIsNotAppliedAgain() {
         FakeBroker restarted = first.broker.saved();
         tidemark.reset(ROW, 0, 10);
         tidemark.overflow();
@@ -41,7 +41,7 @@ class InternalErrorTest extends TermFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aResetThatFailsAtTheFirstAttachIsNotAppliedAgain(boolean afterTheClaim) throws IOException {
+    void aResetThatAnErrorFollowsAtTheFirstAttachIsNotAppliedAgain(boolean afterTheClaim) throws IOException {
         tidemark.forget();
         FakeBroker broker = new FakeBroker();
         if (afterTheClaim) {
@@ -68,6 +68,8 @@ class InternalErrorTest extends TermFixture {
 
         assertThat(master.query()).isEqualTo(50);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(50);
-        assertThat(tidemark.notices).contains("dropped-changes");
+        assertThat(tidemark.notices).doesNotContain("dropped-changes", "failed-changes");
+        assertThat(log.errors).isNotEmpty();
+        log.errors.clear();
     }
 }

@@ -10,6 +10,7 @@ import io.tidemark.broker.sync.table.RowNames;
 import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
@@ -95,6 +96,11 @@ public final class Exchange {
             }
             return handler.afterError(this, processed ? stockResponse : process());
         }
+    }
+
+    /** Reads something from RocketMQ that the hook can do without, so that an exception does not hide the request from a reset. */
+    public <T> T read(Supplier<T> call, T otherwise) {
+        return replicator.attempts().get("reading for a request", call, otherwise);
     }
 
     /** Returns the request in a form that can wait. */

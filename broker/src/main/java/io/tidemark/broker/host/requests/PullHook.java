@@ -92,8 +92,8 @@ public final class PullHook {
                         ResponseCode.PULL_OFFSET_MOVED,
                         "the group was reset",
                         target,
-                        log.start(position.topic, position.queueId),
-                        log.queueEnd(position.topic, position.queueId));
+                        exchange.read(() -> log.start(position.topic, position.queueId), 0L),
+                        exchange.read(() -> log.queueEnd(position.topic, position.queueId), target));
             }
         }
         if (isTracked && position.queueId < QueueReport.QUEUE_IDS) {

@@ -17,6 +17,7 @@ import io.tidemark.broker.sync.table.RowNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ClientChannelInfo;
@@ -24,6 +25,7 @@ import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.Nullable;
 
 /** The consumers of a running broker. Thread-safe. */
 public final class RocketMqConsumers implements Consumers {
@@ -44,16 +46,17 @@ public final class RocketMqConsumers implements Consumers {
 
     /** Returns the client that has sent a request for a group. */
     public Client client(Exchange exchange, String group) {
-        return client(exchange.connection.channel(), group, exchange.request.getLanguage());
+        ChannelConnection link = ChannelConnection.of(controller, exchange.connection.channel());
+        String id = exchange.read(() -> Optional.ofNullable(link.clientId(group)), Optional.<String>empty())
+                .orElse(null);
+        return client(link, id, group, exchange.request.getLanguage());
     }
 
-    private Client client(Channel channel, String group, LanguageCode language) {
-        ChannelConnection link = ChannelConnection.of(controller, channel);
-        String id = link.clientId(group);
+    private static Client client(ChannelConnection link, @Nullable String id, String group, LanguageCode language) {
         return new Client(
                 link,
                 id,
-                id == null ? Client.Style.UNKNOWN : style(channel, group),
+                id == null ? Client.Style.UNKNOWN : style(link.channel, group),
                 language == LanguageCode.JAVA
                         ? Client.Language.JAVA
                         : language == LanguageCode.CPP ? Client.Language.CPP : Client.Language.OTHER);
@@ -76,7 +79,8 @@ public final class RocketMqConsumers implements Consumers {
         String group = RowNames.group(row);
         List<Client> clients = new ArrayList<>();
         for (ClientChannelInfo consumer : Exchange.consumers(controller, group).values()) {
-            clients.add(client(consumer.getChannel(), group, consumer.getLanguage()));
+            ChannelConnection link = ChannelConnection.of(controller, consumer.getChannel());
+            clients.add(client(link, link.clientId(group), group, consumer.getLanguage()));
         }
         return clients;
     }
@@ -86,7 +90,7 @@ public final class RocketMqConsumers implements Consumers {
         return Symbol.SERVER_SIDE_RESETS.isTrue(controller.getBrokerConfig());
     }
 
-    /** Does what the broker does for {@code mqadmin}, and also wakes the POP requests that wait. */
+    /** Does what the broker does for {@code mqadmin}. */
     @Override
     public boolean assign(String row, Map<Integer, Long> offsets) {
         if (!Symbol.ASSIGN_RESET.exists()) {
@@ -100,10 +104,6 @@ public final class RocketMqConsumers implements Consumers {
         offsets.forEach((queueId, offset) -> {
             Symbol.ASSIGN_RESET.call(manager, topic, group, queueId, offset);
             controller.getPopInflightMessageCounter().clearInFlightMessageNum(topic, group, queueId);
-            // No POP request waits on a retry topic, and RocketMQ 5.5 throws if it is woken without a message.
-            if (!topic.startsWith(MixAll.RETRY_GROUP_TOPIC_PREFIX)) {
-                Symbol.WAKE_POP.call(controller.getPopMessageProcessor(), topic, group, queueId);
-            }
         });
         return true;
     }
@@ -120,7 +120,12 @@ public final class RocketMqConsumers implements Consumers {
 
     @Override
     public void endLongPolls(String row, int queueId) {
-        controller.getPullRequestHoldService().notifyMessageArriving(RowNames.topic(row), queueId, Long.MAX_VALUE);
+        String topic = RowNames.topic(row);
+        controller.getPullRequestHoldService().notifyMessageArriving(topic, queueId, Long.MAX_VALUE);
+        // No POP request waits on a retry topic, and RocketMQ 5.5 throws if it is woken without a message.
+        if (Symbol.WAKE_POP.exists() && !topic.startsWith(MixAll.RETRY_GROUP_TOPIC_PREFIX)) {
+            Symbol.WAKE_POP.call(controller.getPopMessageProcessor(), topic, RowNames.group(row), queueId);
+        }
     }
 
     @Override

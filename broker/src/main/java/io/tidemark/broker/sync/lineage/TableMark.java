@@ -36,6 +36,9 @@ public final class TableMark {
     /** The row as this plug-in last wrote or accepted it. */
     private @Nullable Map<Integer, Long> known;
 
+    /** The row of a write that has thrown, and may have had its effect. */
+    private @Nullable Map<Integer, Long> inDoubt;
+
     /** Whether another broker's row has replaced this one since {@link #acceptRow}. */
     private boolean replaced;
 
@@ -75,7 +78,10 @@ public final class TableMark {
                 return before;
             }
             Map<Integer, Long> next = MarkRow.format(after);
-            if (offsets.replace(ROW, row, next)) {
+            inDoubt = next;
+            boolean isWritten = offsets.replace(ROW, row, next);
+            inDoubt = null;
+            if (isWritten) {
                 known = next;
                 return before;
             }
@@ -85,6 +91,7 @@ public final class TableMark {
     /** Returns the row, and notes if it is another broker's. */
     private @Nullable Map<Integer, Long> look() {
         Map<Integer, Long> row = offsets.rows().get(ROW);
+        known = inDoubt != null && inDoubt.equals(row) ? inDoubt : known;
         replaced |= MarkRow.get(row, MarkRow.BRANCH) != MarkRow.get(known, MarkRow.BRANCH)
                 || MarkRow.get(row, MarkRow.STORE) != MarkRow.get(known, MarkRow.STORE);
         return row;

@@ -27,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A master's work with Tidemark: claims the broker, merges Tidemark's offsets, then publishes, and repeats that after failures. Belongs
@@ -68,6 +69,9 @@ final class Attachment {
     private boolean lowered;
 
     private Phase phase;
+
+    /** What must follow an internal error before the next step. It calls RocketMQ too, so it stays until it has completed. */
+    private @Nullable Runnable recovery;
 
     /** The last sequence number that an earlier publisher of this term used. */
     private long sequence;
@@ -118,6 +122,7 @@ final class Attachment {
     }
 
     long step() {
+        recover();
         try {
             if (environment.nanos() - prunedNanos >= SECOND_NANOS) {
                 prunedNanos = environment.nanos();
@@ -131,8 +136,16 @@ final class Attachment {
             status.diagnosis = Diagnosis.of(e);
             return retryLater(String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) {
-            phase.failed();
+            recovery = recovery == null ? phase::failed : recovery;
+            store.attempts.run("recovering from an error", this::recover);
             throw e;
+        }
+    }
+
+    private void recover() {
+        if (recovery != null) {
+            recovery.run();
+            recovery = null;
         }
     }
 
@@ -177,7 +190,6 @@ final class Attachment {
         branch();
         store.mark.advance();
         Origin origin = new Origin(store, store.log.end(), this::branch);
-        origin.followsMerge = true;
         phase = new Merging(origin);
         return origin;
     }
@@ -193,11 +205,6 @@ final class Attachment {
         @Override
         public int countBacklog() {
             return origin.table.countChanges() + origin.unsent.size();
-        }
-
-        @Override
-        public void failed() {
-            origin.isRetry = origin.followsMerge;
         }
 
         @Override
@@ -229,14 +236,7 @@ final class Attachment {
                     tidemark, claim, claim.mark == 0 && !origin.isRetry ? 0 : origin.state.appliedRevision);
             boolean isOwn = claim.lineage.isEmpty() && claim.token == status.token;
             MasterClaim known = isOwn ? claim.with(origin.sentLineage, claim.logPosition) : claim;
-            try {
-                attach(stored, store.evidence(known, origin.state, origin.logEnd, stored.rows.values()));
-            } catch (RuntimeException | Error e) {
-                // The next merge must start from what this one has left.
-                phase.interrupted();
-                mergeAgain();
-                throw e;
-            }
+            attach(stored, store.evidence(known, origin.state, origin.logEnd, stored.rows.values()));
             // After a crash, Tidemark's offsets are taken only if they descend from the saved table.
             saves.now();
             inbox.deletedTopics.removeAll(deletedTopics);
@@ -295,9 +295,21 @@ final class Attachment {
                 store.avoided.stopWaiting();
             }
             Merge merge = new Merge(store, inbox, context.notices, stored, evidence, origin, served);
+            recovery = () -> {
+                // The next merge must start from what this one has left, or it would move the consumers back again.
+                phase.interrupted();
+                branch();
+                store.mark.setRevision(merge.appliedRevision);
+                store.mark.renewAndAdvance(Stamps.bucketsOf(merge.unconfirmedResets()));
+                mergeAgain().isRetry = true;
+            };
             TableCopy copy = merge.run();
             if (context.control.changesOffsets) {
-                store.broker.catalog().restoreTopics(stored.rows.keySet(), evidence.lineage.topicDeletedPosition);
+                store.attempts.run(
+                        "restoring retry topics",
+                        () -> store.broker
+                                .catalog()
+                                .restoreTopics(stored.rows.keySet(), evidence.lineage.topicDeletedPosition));
             }
             store.touched.stop();
             inbox.resets.early.stop();
@@ -333,6 +345,7 @@ final class Attachment {
                     new LineageWriter(store, claim, evidence, branch, ancestors),
                     delays::toPublish,
                     evidence.log == Evidence.Log.OTHER && !store.hasOffsets()));
+            recovery = null;
             status.setAttached(claim.token);
             context.logger.info("attached " + role + " token=" + claim.token + " positions=" + copy.positions() + " "
                     + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(environment.nanos() - startedNanos));
@@ -378,6 +391,7 @@ final class Attachment {
 
         @Override
         public void failed() {
+            publisher.recordResets();
             detach(Stored.UNKNOWN).isRetry = true;
         }
 

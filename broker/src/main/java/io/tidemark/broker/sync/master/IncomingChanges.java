@@ -23,8 +23,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Applies the changes that were made in Tidemark to an attached master's table and to its copy. Not thread-safe. */
+/**
+ * Applies the changes that were made in Tidemark to an attached master's table and to its copy. Each change is applied or reported, whatever
+ * RocketMQ throws. Not thread-safe.
+ */
 final class IncomingChanges {
+    private static final String APPLYING = "applying a change";
+
     private final OwnStore store;
     private final Inbox inbox;
     private final Control control;
@@ -42,6 +47,9 @@ final class IncomingChanges {
 
     /** The rows in which the current watch response has a change that the broker does not apply. */
     private final SortedSet<String> dropped = new TreeSet<>();
+
+    /** The rows whose resets the table has, and its mark does not show yet. */
+    private final List<String> unrecorded = new ArrayList<>();
 
     /** Whether the next watch response has the changes that were made while the broker could not reach Tidemark. */
     private boolean hasWaited;
@@ -75,38 +83,39 @@ final class IncomingChanges {
      */
     boolean apply(RowPage changes, Map<String, Row> batch) {
         boolean changed = false;
-        List<String> reset = new ArrayList<>();
         AdminChanges.Unwritten admins = hasWaited ? inbox.adminChanges.unwritten() : AdminChanges.Unwritten.NONE;
-        try {
-            for (Row change : changes.rows) {
-                if (RowNames.isReplicated(change.key())) {
-                    changed = true;
-                    if (Rows.isReset(change)) {
-                        reset.add(change.key());
-                    }
-                    if (!inbox.followsChanges(change.key()) || (change.replace() && admins.hasAnyOf(change.key()))) {
-                        decline(change, batch);
-                    } else {
-                        apply(change, batch, admins);
-                    }
+        for (Row change : changes.rows) {
+            if (RowNames.isReplicated(change.key())) {
+                changed = true;
+                if (Rows.isReset(change)) {
+                    unrecorded.add(change.key());
+                }
+                if (!inbox.followsChanges(change.key()) || (change.replace() && admins.hasAnyOf(change.key()))) {
+                    decline(change, batch);
+                } else {
+                    apply(change, batch, admins);
                 }
             }
-            if (!hasWaited) {
-                inbox.overruleAdmins(changes.rows);
-            }
-            hasWaited = false;
-        } finally {
-            // Even after an internal error, or every retry would move the consumers back again.
-            if (!reset.isEmpty()) {
-                store.mark.setRevision(changes.revision);
-                store.mark.renewAndAdvance(Stamps.bucketsOf(reset));
-            }
-            notices.raiseFor(Notice.DROPPED_CHANGES, dropped);
-            dropped.clear();
         }
+        if (!hasWaited) {
+            inbox.overruleAdmins(changes.rows);
+        }
+        hasWaited = false;
+        notices.raiseFor(Notice.DROPPED_CHANGES, dropped);
+        dropped.clear();
+        held.reportFailures(notices);
         replacedEarlier = replaced;
         replaced = new HashSet<>();
         return changed;
+    }
+
+    /** Records that the table has the resets up to a revision. Otherwise the next merge would move the consumers back again. */
+    void recordResets(long revision) {
+        if (!unrecorded.isEmpty()) {
+            store.mark.setRevision(revision);
+            store.mark.renewAndAdvance(Stamps.bucketsOf(unrecorded));
+            unrecorded.clear();
+        }
     }
 
     /** Overwrites a change with the broker's own row, but deletes an absent row only together with its topic. */
@@ -115,7 +124,8 @@ final class IncomingChanges {
         if (Rows.isReset(change)) {
             dropped.add(name);
         }
-        boolean isAbsent = !store.offsets.rows().containsKey(name) && !wasReplaced(name);
+        boolean isAbsent =
+                !store.attempts.get(APPLYING, () -> store.offsets.rows().containsKey(name), true) && !wasReplaced(name);
         if (isAbsent && (!control.changesOffsets || !Rows.isReset(change))) {
             inbox.retained.add(name);
             return;
@@ -131,34 +141,36 @@ final class IncomingChanges {
         Row unsent = batch.remove(name);
         if (change.replace()) {
             copy.put(name, stored);
-            stored.replaceAll((queueId, offset) -> clamp(name, queueId, offset));
-            held.replace(name, stored);
+            Map<Integer, Long> targets = new TreeMap<>();
+            if (store.attempts.run(
+                    APPLYING,
+                    () -> stored.forEach((queueId, offset) -> targets.put(queueId, clamp(name, queueId, offset))))) {
+                held.replace(name, targets);
+            } else {
+                held.fail(name, stored);
+            }
             return;
         }
         SortedMap<Integer, Long> ownChanges = Rows.positions(unsent);
-        Map<Integer, Long> live = store.offsets.rows().get(name);
         Map<Integer, Long> resets = new TreeMap<>();
         for (int i = 0; i < change.size(); i++) {
             int queueId = change.queueId(i);
-            Long own = live == null ? null : live.get(queueId);
-            boolean movedHere = ownChanges.containsKey(queueId) || !Objects.equals(own, copy.get(name, queueId));
+            long offset = change.offset(i);
             if (change.held(i) && admins.has(name, queueId)) {
                 // The write of the tool's change releases the position.
                 dropped.add(name);
                 continue;
             }
+            Runnable work;
             if (change.held(i)) {
-                resets.put(queueId, clamp(name, queueId, change.offset(i)));
                 ownChanges.remove(queueId);
-                continue;
+                work = () -> resets.put(queueId, clamp(name, queueId, offset));
+            } else {
+                held.cancel(name, queueId);
+                work = () -> set(name, queueId, offset, ownChanges.containsKey(queueId));
             }
-            held.cancel(name, queueId);
-            if (!movedHere) {
-                inbox.resets.cancel(name, queueId);
-                if (own != null && change.offset(i) < own) {
-                    store.mark.rewindListener().accept(name);
-                }
-                store.offsets.commit(name, queueId, clamp(name, queueId, change.offset(i)));
+            if (!store.attempts.run(APPLYING, work)) {
+                held.fail(name, queueId, offset);
             }
         }
         copy.update(name, stored);
@@ -169,6 +181,19 @@ final class IncomingChanges {
         }
         if ((unsent != null && unsent.replace()) || wasReplaced(name)) {
             copy.resendRow(name);
+        }
+    }
+
+    /** Takes an offset that Tidemark does not hold, unless the position has moved at the broker. */
+    private void set(String name, int queueId, long offset, boolean hasUnsentChange) {
+        Map<Integer, Long> live = store.offsets.rows().get(name);
+        Long own = live == null ? null : live.get(queueId);
+        if (!hasUnsentChange && Objects.equals(own, copy.get(name, queueId))) {
+            inbox.resets.cancel(name, queueId);
+            if (own != null && offset < own) {
+                store.mark.rewindListener().accept(name);
+            }
+            store.offsets.commit(name, queueId, clamp(name, queueId, offset));
         }
     }
 

@@ -59,6 +59,9 @@ final class Merge {
     private final TableCopy copy;
     private final HeldPositions held;
 
+    /** The rows of both sides. */
+    private final Set<String> names;
+
     Merge(
             OwnStore store,
             Inbox inbox,
@@ -84,25 +87,31 @@ final class Merge {
         this.moved = origin.table.changes();
         this.admins = inbox.adminChanges.unwritten();
         this.copy = new TableCopy(store.offsets);
-        this.held = new HeldPositions(store.offsets, inbox.resets, copy, /* isLoad= */ true);
-    }
-
-    /** Changes the broker's table, and returns a copy of it whose next comparison reports all that Tidemark must still get. */
-    TableCopy run() {
-        Set<String> names = new HashSet<>(store.offsets.rows().keySet());
+        this.held = new HeldPositions(store, inbox.resets, copy, /* isLoad= */ true);
+        this.names = new HashSet<>(store.offsets.rows().keySet());
         names.removeIf(name -> !RowNames.isReplicated(name));
         names.addAll(stored.rows.keySet());
         names.addAll(stored.unseen.keySet());
-        try {
-            names.forEach(this::mergeRow);
-        } catch (RuntimeException | Error e) {
-            // Otherwise every retry would apply the resets again.
-            store.mark.setRevision(appliedRevision);
-            throw e;
+    }
+
+    /**
+     * Changes the broker's table, and returns a copy of it whose next comparison reports all that Tidemark must still get. Even if this
+     * throws, each change up to {@link #appliedRevision} has been applied or reported.
+     */
+    TableCopy run() {
+        for (String name : names) {
+            if (!store.attempts.run("merging a row", () -> mergeRow(name))) {
+                keepRow(name);
+            }
         }
-        served.prune();
-        stored.outdated.values().stream().filter(Rows::isReset).forEach(this::checkOutdated);
+        held.reportFailures(notices);
+        for (Row change : stored.outdated.values()) {
+            if (Rows.isReset(change) && !store.attempts.run("merging a row", () -> checkOutdated(change))) {
+                report.dropped.add(change.key());
+            }
+        }
         report.raise(store, notices, copy.positions(), origin.hasTakenState);
+        served.prune();
         // These differences are no resets, so the publisher must not take them for any.
         copy.takeChanges(stored.rows.keySet()).values().forEach(copy::markUnsent);
         return copy;
@@ -135,10 +144,10 @@ final class Merge {
         // Tidemark's stamps account for a reset only once a master has confirmed it.
         descent.addUnstampedReset(change.key());
         // Tidemark's last master may have applied the change, and been cut off before it could confirm that.
-        boolean wasApplied = evidence.facts.has(Fact.UP_TO_DATE)
-                && evidence.own.appliedRevision <= stored.revision
-                && !origin.isRetry
-                && !evidence.facts(change.key()).has(Fact.SAME_STAMP);
+        boolean wasApplied = evidence.own.appliedRevision <= stored.revision
+                && (origin.isRetry
+                        || (evidence.facts.has(Fact.UP_TO_DATE)
+                                && !evidence.facts(change.key()).has(Fact.SAME_STAMP)));
         if (!wasApplied && evidence.table != Evidence.Table.OLDER && evidence.table != Evidence.Table.EQUAL) {
             Map<Integer, Long> own = Rows.valid(store.offsets.rows().get(change.key()));
             Map<Integer, Long> targets = Rows.positions(change);
@@ -173,7 +182,10 @@ final class Merge {
             Map<Integer, Long> resets = new TreeMap<>();
             for (int i = 0; i < row.size(); i++) {
                 boolean isUnseen = Rows.changes(unseen, row.queueId(i));
-                if (row.held(i)) {
+                if (row.held(i) && !isUnseen && wasAppliedBefore(name, row.queueId(i), row.offset(i))) {
+                    descent.addUnstampedReset(name);
+                    held.keep(name, Collections.singleton(row.queueId(i)));
+                } else if (row.held(i)) {
                     boolean givesWay = (isUnseen || stored.overflowed) && admins.has(name, row.queueId(i));
                     Long target = mergeReset(name, row.queueId(i), row.offset(i), isUnseen, accepts && !givesWay);
                     resets.compute(row.queueId(i), (queueId, none) -> target);
@@ -183,6 +195,37 @@ final class Merge {
             }
             held.reset(name, resets);
         }
+    }
+
+    /** Whether this master had applied a held reset before an internal error. Its record knows what has become of it since. */
+    private boolean wasAppliedBefore(String name, int queueId, long offset) {
+        return origin.isRetry && inbox.resets.has(name, queueId, offset);
+    }
+
+    /** Keeps the broker's offsets of a row that RocketMQ does not let the plug-in compare, and gives up Tidemark's changes of it. */
+    private void keepRow(String name) {
+        Row row = stored.rows.get(name);
+        Row unseen = stored.unseen.get(name);
+        descent.addUnstampedReset(name);
+        report.includesStored = false;
+        copy.put(name, Rows.positions(row));
+        if (unseen != null && unseen.replace()) {
+            held.fail(name, Rows.positions(row));
+            return;
+        }
+        Rows.positions(row).forEach((queueId, offset) -> {
+            boolean isHeld = Rows.isHeld(row, queueId);
+            boolean isUnseen = Rows.changes(unseen, queueId);
+            boolean hasIt = (isHeld || isUnseen)
+                    && store.attempts.get("merging a row", () -> offset.equals(store.ownOffset(name, queueId)), false);
+            if (isHeld && !isUnseen && wasAppliedBefore(name, queueId, offset)) {
+                held.keep(name, Collections.singleton(queueId));
+            } else if (isHeld && hasIt && inbox.followsChanges(name)) {
+                held.reset(name, Collections.singletonMap(queueId, offset));
+            } else if (isHeld || (isUnseen && !hasIt)) {
+                held.fail(name, queueId, offset);
+            }
+        });
     }
 
     /** Whether an admin tool has changed any of the positions of a change that has waited in Tidemark. */

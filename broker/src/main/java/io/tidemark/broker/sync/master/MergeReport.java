@@ -92,7 +92,10 @@ final class MergeReport {
                     || evidence.own.appliedRevision >= evidence.lineage.appliedRevision;
             includesStored &= followed;
             // Without a claim, Tidemark has not recorded whether any master saw the reset.
-            boolean mayBeLost = evidence.claim.mark == 0 || facts.has(Fact.RETRY) || !followed || wasOverwritten;
+            // A retry has applied or reported all resets but those that it cannot recognize.
+            boolean mayBeLost = facts.has(Fact.RETRY)
+                    ? facts.has(Fact.OVERFLOWED) || facts.has(Fact.UNPROVEN)
+                    : evidence.claim.mark == 0 || !followed || wasOverwritten;
             if (mayBeLost && !facts.has(Fact.UNSEEN)) {
                 dropped.add(row);
             }

@@ -28,10 +28,7 @@ final class Origin {
     /** After an overflow, the lineage that this master last sent. It stands in if the nodes keep none. */
     String sentLineage = "";
 
-    /** Whether the term has begun a merge before. */
-    boolean followsMerge;
-
-    /** Whether an earlier merge may have applied the waiting resets before an internal error. */
+    /** Whether this master had applied or reported the changes up to the table's revision when an internal error occurred. */
     boolean isRetry;
 
     /** What the broker has seen as a slave. */

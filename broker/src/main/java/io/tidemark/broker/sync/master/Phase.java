@@ -10,8 +10,8 @@ interface Phase {
     /** Returns the number of changed positions that Tidemark lacks. Compares the whole table. */
     int countBacklog();
 
-    /** Reports an internal error. The step may have been left half done, so the next merge must not rely on it. */
-    void failed();
+    /** Reports an internal error. The step may have been left half done, so the next merge must not rely on it. Is repeated if it throws. */
+    default void failed() {}
 
     /** Reports that a request has failed. */
     default void interrupted() {}

@@ -159,7 +159,7 @@ final class Publisher {
         this.claim = stored.claim;
         this.token = stored.claim.token;
         this.copy = copy;
-        this.held = new HeldPositions(context.store.offsets, context.inbox.resets, copy, /* isLoad= */ false);
+        this.held = new HeldPositions(context.store, context.inbox.resets, copy, /* isLoad= */ false);
         this.incoming = new IncomingChanges(context.store, context.inbox, context.control, context.notices, copy, held);
         this.skipped = new SkippedPositions(context.logger, context.notices);
         this.adminWrites = new AdminWrites(context.inbox, context.logger, copy, stored.claim);
@@ -475,10 +475,16 @@ final class Publisher {
         return rejections;
     }
 
+    /** Records in the table which resets it has. After an internal error, this must precede the next merge. */
+    void recordResets() {
+        incoming.recordResets(appliedRevision);
+    }
+
     /** Applies a watch response, which must follow the revision {@link #appliedRevision}. */
     void apply(RowPage changes) {
         needsLogEnd |= incoming.apply(changes, batch == null ? new HashMap<>() : batch.rows);
         appliedRevision = changes.revision;
+        recordResets();
         changes.rows.forEach(row -> inbox.commits.overrule(row.key()));
         Batch outdated = batch;
         if (outdated != null

@@ -22,7 +22,7 @@ public interface Consumers {
 
     void unassign(String row, int queueId);
 
-    /** Makes the broker respond to the pulls that wait for a message in a queue. */
+    /** Makes the broker respond to the pulls and POP requests that wait for a message in a queue. */
     void endLongPolls(String row, int queueId);
 
     /** Returns the clients that are registered for the row's group. */

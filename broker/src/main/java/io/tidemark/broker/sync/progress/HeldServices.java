@@ -65,11 +65,15 @@ public final class HeldServices {
     /** Lets the waiting services begin. After an error, the next call goes on with the other services. */
     public void release() {
         for (OwnService service : services) {
-            if (service.isWaiting()) {
-                try {
+            boolean waits = true;
+            try {
+                waits = service.isWaiting();
+                if (waits) {
                     // A service may ignore a cursor that comes before its start.
                     service.advance(given.get(service));
-                } finally {
+                }
+            } finally {
+                if (waits) {
                     service.release();
                 }
             }

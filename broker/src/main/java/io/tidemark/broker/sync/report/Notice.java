@@ -35,6 +35,9 @@ public enum Notice {
     DROPPED_CHANGES(
             "the broker did not apply changes made in Tidemark, because they were meant for another store or a deleted topic, may be older than"
                     + " its own offsets or an admin tool's change, or it only observes. Repeat them if they are still wanted"),
+    FAILED_CHANGES(
+            "the broker could not apply changes made in Tidemark to the named rows or queues, because RocketMQ threw an exception. Find the"
+                    + " exception in the broker's log, and repeat the changes for only those rows or queues"),
     OVERRULED(
             "a change made in Tidemark has replaced one that an admin tool made at the broker at about the same time. Repeat the tool's change if it is still wanted"),
     FOREIGN_OFFSETS(

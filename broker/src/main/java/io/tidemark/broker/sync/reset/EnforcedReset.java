@@ -65,6 +65,21 @@ final class EnforcedReset extends Reset {
         }
     }
 
+    /** Moves the position to the target, and returns whether the reset is in effect. POP consumers get only assigned resets. */
+    boolean start() {
+        if (origin != Origin.BROKER) {
+            return queue.moveTo(target);
+        }
+        // RocketMQ has already assigned a tool's reset, or has sent it, so nothing can be taken back.
+        queue.store(target);
+        if (queue.isServerSide()) {
+            queue.assigned();
+        } else {
+            queue.assign(target);
+        }
+        return true;
+    }
+
     @Override
     void query(Sender sender, long offset) {
         reader(sender.client).query(sender, offset);
@@ -109,7 +124,7 @@ final class EnforcedReset extends Reset {
     @Override
     void beforeRequest() {
         if (waits() && queue.stored() != target) {
-            queue.broker.offsets().commit(queue.row, queue.id, target);
+            queue.store(target);
         }
     }
 
@@ -120,7 +135,7 @@ final class EnforcedReset extends Reset {
                 waits() || !isHeld() || releaseNanos - now() <= Reader.DOUBT_NANOS, "a followed reset's hold ends");
         if (wakeNanos != null && now() - wakeNanos >= 0) {
             wakeNanos = null;
-            queue.broker.consumers().endLongPolls(queue.row, queue.id);
+            queue.endLongPolls();
         }
         readers.removeIf(reader -> !reader.client().link.isOpen() && reader.idleNanos() >= REQUEST_GRACE_NANOS);
         return super.tick();

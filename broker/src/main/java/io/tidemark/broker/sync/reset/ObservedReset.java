@@ -20,16 +20,14 @@ final class ObservedReset extends Reset {
     /** When the consumers were told. Null once one has started from another offset, or has chosen one. */
     private @Nullable Long toldNanos = now();
 
-    ObservedReset(ResetQueue queue, long from, long target, AdminCommand command) {
+    /** @param wasRequested whether the broker has sent request 220 to a consumer that acts on it */
+    ObservedReset(ResetQueue queue, long from, long target, AdminCommand command, boolean wasRequested) {
         super(queue, from, target);
         if (queue.isServerSide()) {
             queue.assigned();
         }
         // The commits of pull consumers, which ignore request 220, stay ordinary even if they reach the target.
-        this.command = queue.isServerSide()
-                        || !queue.broker.consumers().requestable(queue.row).isEmpty()
-                ? command
-                : null;
+        this.command = queue.isServerSide() || wasRequested ? command : null;
     }
 
     @Override

@@ -65,6 +65,7 @@ final class Reader {
     private boolean wasSentRequest;
 
     private boolean hasHandledRequest;
+    private boolean isUnreachable;
 
     Reader(EnforcedReset reset, Client client) {
         this.reset = reset;
@@ -151,6 +152,11 @@ final class Reader {
         jumpedTo = NONE;
         state = new Told(reset.target);
         reset.endLongPollsWithin(WAKE_NANOS);
+    }
+
+    /** Reports that request 220 could not be sent. It is not sent again, so only a pull can tell the client. */
+    void requestFailed() {
+        isUnreachable = true;
     }
 
     /** Reports a request of the same client, which may have come on another connection. */
@@ -430,7 +436,7 @@ final class Reader {
         boolean commit(Sender sender, long offset) {
             boolean isOldPollsOffset = wasSentRequest
                     && reset.isFollowed()
-                    && offset > Math.max(pulledFrom, sender.isPull() ? NONE : reset.queue.served())
+                    && offset > Math.max(pulledFrom, sender.isPull() ? NONE : servedTo())
                     // RocketMQ 4 counts one message for a pull that waits.
                     && offset >= reset.reached - 1
                     && offset <= Math.max(reset.reached, ownMax);
@@ -468,6 +474,12 @@ final class Reader {
         }
     }
 
+    /** Returns the offset after the last response to a pull. If the broker does not know it, the client's request stands in. */
+    private long servedTo() {
+        long served = reset.queue.served();
+        return served == NONE ? pulledTo : served;
+    }
+
     /** Whether a pull does not continue the previous one. */
     private boolean jumpsTo(long offset) {
         return pulledFrom == NONE || offset < pulledFrom || offset > Math.max(pulledTo, reset.queue.served());
@@ -491,7 +503,11 @@ final class Reader {
 
     /** Whether the client has committed the queue for so long without a query or a pull, so that only request 220 can reach it. */
     boolean isUnreached(long nanos) {
-        return isUntold() && ((Untold) state).hasQueue && asked == NONE && reset.now() - state.sinceNanos >= nanos;
+        return isUntold()
+                && !isUnreachable
+                && ((Untold) state).hasQueue
+                && asked == NONE
+                && reset.now() - state.sinceNanos >= nanos;
     }
 
     Client client() {

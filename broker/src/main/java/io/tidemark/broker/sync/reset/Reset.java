@@ -63,7 +63,7 @@ abstract class Reset {
 
     /** Notices what the broker has done unseen. Precedes each other event. */
     void catchUp() {
-        if (queue.checkTaken() && waits()) {
+        if (queue.checkTaken(target) && waits()) {
             follow(null);
         } else if (holder() != null && queue.stored() != target) {
             outcome = new ResetStatus(outcome.sign, null, target, from);

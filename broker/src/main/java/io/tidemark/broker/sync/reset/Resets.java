@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync.reset;
 
 import static io.tidemark.broker.sync.reset.Reset.NONE;
+import static java.util.Collections.emptyList;
 import static java.util.Collections.emptyMap;
 import static java.util.Collections.singletonMap;
 
@@ -10,6 +11,7 @@ import io.tidemark.broker.sync.port.Consumers;
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.Sender;
+import io.tidemark.broker.sync.report.Attempts;
 import io.tidemark.broker.sync.reset.EnforcedReset.Origin;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.EarlyRequests;
@@ -29,11 +31,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's resets, with one {@link Reset} for each position. Every reset enters here, whether it was made in Tidemark or at the broker, and
- * so does every query, pull, POP and commit. Thread-safe. No method waits for Tidemark, and a row without a reset takes no lock.
+ * so does every query, pull, POP and commit. An exception from RocketMQ affects only its own queue. Thread-safe. No method waits for
+ * Tidemark, and a row without a reset takes no lock.
  */
 public final class Resets {
     /** The result of {@link #pull} for a pull that is served as it is. */
@@ -47,6 +51,7 @@ public final class Resets {
     public final EarlyRequests early;
 
     private final Broker broker;
+    private final Attempts attempts;
     private final Consumers consumers;
     private final AdminChanges history;
     private final Environment environment;
@@ -60,8 +65,15 @@ public final class Resets {
     private long tickedNanos;
 
     /** @param observes whether to change nothing, and only to report what becomes of the resets of admin tools */
-    public Resets(Broker broker, boolean observes, AdminChanges history, Environment environment, PluginLog logger) {
+    public Resets(
+            Broker broker,
+            Attempts attempts,
+            boolean observes,
+            AdminChanges history,
+            Environment environment,
+            PluginLog logger) {
         this.broker = broker;
+        this.attempts = attempts;
         this.consumers = broker.consumers();
         this.history = history;
         this.environment = environment;
@@ -81,18 +93,32 @@ public final class Resets {
         return rows.isEmpty() && !early.isRecording();
     }
 
-    /** Applies a reset that was made in Tidemark to an attached broker. */
-    public synchronized void apply(String row, Map<Integer, Long> targets) {
-        enforce(row, Rows.valid(broker.offsets().rows().get(row)), targets, Origin.TIDEMARK);
+    /** Applies a reset that was made in Tidemark to an attached broker. Returns the ids of the queues in which that has failed. */
+    public synchronized List<Integer> apply(String row, Map<Integer, Long> targets) {
+        return enforce(row, ResetQueue::stored, targets, Origin.TIDEMARK);
     }
 
-    /** Rebuilds the resets that Tidemark holds. One that already waits here stays as it is, with the consumers that it has told. */
-    public synchronized void load(String row, Map<Integer, Long> targets) {
+    /**
+     * Rebuilds the resets that Tidemark holds. One that already waits here stays as it is, with the consumers that it has told.
+     *
+     * @return the ids of the queues in which that has failed
+     */
+    public synchronized List<Integer> load(String row, Map<Integer, Long> targets) {
         Map<Integer, Long> missing = new TreeMap<>(targets);
         forEach(row, reset -> missing.remove(reset.queue.id, reset.isHeld() && reset.waits() ? reset.target : NONE));
-        if (!missing.isEmpty()) {
-            enforce(row, emptyMap(), missing, Origin.LOAD);
-        }
+        return missing.isEmpty() ? emptyList() : enforce(row, queue -> NONE, missing, Origin.LOAD);
+    }
+
+    /** Records that a reset from Tidemark could not be applied. */
+    public synchronized void fail(String row, int queueId, long target) {
+        cancel(row, queueId);
+        add(new FailedReset(queue(row, queueId), target));
+    }
+
+    /** Whether this master has applied a position's reset to this target, or has failed to. */
+    public synchronized boolean has(String row, int queueId, long target) {
+        Reset reset = of(row).get(queueId);
+        return reset != null && reset.target == target;
     }
 
     /** Takes over a reset that RocketMQ has just made for an admin tool. Afterwards the table has its targets, except on an observer. */
@@ -102,30 +128,43 @@ public final class Resets {
             return;
         }
         if (observes) {
-            targets.forEach((queueId, target) ->
-                    add(new ObservedReset(queue(row, queueId), before.getOrDefault(queueId, NONE), target, command)));
+            boolean wasRequested = !requestable(row).isEmpty();
+            targets.forEach((queueId, target) -> add(new ObservedReset(
+                    queue(row, queueId), before.getOrDefault(queueId, NONE), target, command, wasRequested)));
             listener.accept(row, targets);
         } else {
-            enforce(row, before, targets, Origin.BROKER);
+            enforce(row, queue -> before.getOrDefault(queue.id, NONE), targets, Origin.BROKER);
         }
     }
 
     /** The records precede the table's change, so that a request that sees a target waits for the lock. */
-    private void enforce(String row, Map<Integer, Long> before, Map<Integer, Long> targets, Origin origin) {
+    private List<Integer> enforce(
+            String row, ToLongFunction<ResetQueue> before, Map<Integer, Long> targets, Origin origin) {
         List<EnforcedReset> added = new ArrayList<>();
         targets.forEach((queueId, target) -> {
-            EnforcedReset earlier = (EnforcedReset) of(row).get(queueId);
+            Reset earlier = of(row).get(queueId);
+            ResetQueue queue = queue(row, queueId);
             added.add(new EnforcedReset(
-                    queue(row, queueId), before.getOrDefault(queueId, NONE), target, origin, earlier));
+                    queue,
+                    before.applyAsLong(queue),
+                    target,
+                    origin,
+                    earlier instanceof EnforcedReset ? (EnforcedReset) earlier : null));
         });
         added.forEach(this::add);
-        targets.forEach((queueId, target) -> broker.offsets().commit(row, queueId, target));
-        listener.accept(row, targets);
-        // RocketMQ has already assigned a tool's reset, or has sent it. POP consumers get only assigned resets.
-        if ((origin == Origin.BROKER && consumers.usesServerSide()) || consumers.assign(row, targets)) {
-            added.forEach(reset -> reset.queue.assigned());
+        List<Integer> failed = new ArrayList<>();
+        Map<Integer, Long> applied = new TreeMap<>();
+        for (EnforcedReset reset : new ArrayList<>(added)) {
+            if (reset.start()) {
+                applied.put(reset.queue.id, reset.target);
+            } else {
+                added.remove(reset);
+                failed.add(reset.queue.id);
+                fail(row, reset.queue.id, reset.target);
+            }
         }
-        for (Client client : consumers.requestable(row)) {
+        attempts.run("reporting a reset", () -> listener.accept(row, applied));
+        for (Client client : requestable(row)) {
             if (origin == Origin.BROKER) {
                 added.forEach(reset -> reset.reader(client).request());
             } else if (origin == Origin.TIDEMARK) {
@@ -133,7 +172,12 @@ public final class Resets {
             }
         }
         // A consumer on an idle queue would otherwise pull again only when its long poll times out.
-        targets.keySet().forEach(queueId -> consumers.endLongPolls(row, queueId));
+        added.forEach(reset -> reset.queue.endLongPolls());
+        return failed;
+    }
+
+    private List<Client> requestable(String row) {
+        return attempts.get("listing consumers", () -> consumers.requestable(row), emptyList());
     }
 
     /**
@@ -145,14 +189,16 @@ public final class Resets {
      */
     private void request(Client client, String row, List<EnforcedReset> resets, Predicate<Reader> isSelected) {
         Map<Integer, Long> targets = new TreeMap<>();
+        List<Reader> readers = new ArrayList<>();
         for (EnforcedReset reset : resets) {
             if (isSelected.test(reset.reader(client))) {
-                reset.reader(client).request();
+                readers.add(reset.reader(client));
                 targets.put(reset.queue.id, reset.target);
             }
         }
         if (!targets.isEmpty()) {
-            consumers.sendReset(client, row, targets);
+            boolean isSent = attempts.run("sending a reset", () -> consumers.sendReset(client, row, targets));
+            readers.forEach(isSent ? Reader::request : Reader::requestFailed);
         }
     }
 
@@ -204,7 +250,7 @@ public final class Resets {
 
     /** Passes a request to the position's reset. RocketMQ alone delivers that of a static topic, whose requests name other queues. */
     private <T> T onRequest(Sender sender, String row, int queueId, T otherwise, Function<Reset, T> event) {
-        if (!rows.containsKey(row) || consumers.isStatic(row)) {
+        if (!rows.containsKey(row) || attempts.get("following a reset", () -> consumers.isStatic(row), false)) {
             return otherwise;
         }
         synchronized (this) {
@@ -301,7 +347,7 @@ public final class Resets {
                 waiting.add((EnforcedReset) reset);
             }
         });
-        for (Client client : consumers.requestable(row)) {
+        for (Client client : requestable(row)) {
             if (waiting.stream().anyMatch(reset -> reset.reader(client).isUnreached(GATHER_NANOS))) {
                 request(client, row, waiting, reader -> reader.isUnreached(0));
             }
@@ -358,7 +404,7 @@ public final class Resets {
     }
 
     private ResetQueue queue(String row, int queueId) {
-        return new ResetQueue(broker, environment, row, queueId);
+        return new ResetQueue(broker, attempts, environment, row, queueId);
     }
 
     private void add(Reset reset) {

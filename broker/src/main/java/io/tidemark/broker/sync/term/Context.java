@@ -37,7 +37,7 @@ public final class Context {
         this.control = new Control(mode, broker);
         this.environment = environment;
         this.notices = new Notices(logger, environment::nanos);
-        this.inbox = new Inbox(broker, control, environment, notices, logger);
+        this.inbox = new Inbox(store, control, environment, notices, logger);
         this.logger = logger;
         this.delivery = new HeldDelivery(broker, control.changesOffsets, logger);
         this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);

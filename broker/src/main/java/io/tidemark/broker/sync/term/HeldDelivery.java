@@ -68,8 +68,11 @@ public final class HeldDelivery {
     public void release(DelayOffsets proven) {
         if (heldNanos != null) {
             heldNanos = null;
-            begun = offsets().max(proven);
-            levels.release(proven.byLevel);
+            try {
+                begun = offsets().max(proven);
+            } finally {
+                levels.release(proven.byLevel);
+            }
         }
         services.release();
     }

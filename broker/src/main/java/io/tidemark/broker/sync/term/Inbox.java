@@ -1,6 +1,5 @@
 package io.tidemark.broker.sync.term;
 
-import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.report.Notice;
@@ -33,11 +32,12 @@ public final class Inbox {
     private final Control control;
     private final Notices notices;
 
-    Inbox(Broker broker, Control control, Environment environment, Notices notices, PluginLog logger) {
+    Inbox(OwnStore store, Control control, Environment environment, Notices notices, PluginLog logger) {
         this.control = control;
         this.notices = notices;
         this.adminChanges = new AdminChanges(logger, environment::nanos);
-        this.resets = new Resets(broker, !control.changesOffsets, adminChanges, environment, logger);
+        this.resets =
+                new Resets(store.broker, store.attempts, !control.changesOffsets, adminChanges, environment, logger);
     }
 
     /** Whether the broker may follow a change that was made in Tidemark. */

@@ -12,6 +12,7 @@ import io.tidemark.broker.sync.port.MessageLog;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.report.Attempts;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.TouchedPositions;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The broker's own log and table, with what the plug-in knows of their origin. Thread-safe. */
 public final class OwnStore {
     public final Broker broker;
+    public final Attempts attempts;
     public final BrokerOffsets offsets;
     public final MessageLog log;
     public final TableMark mark;
@@ -37,6 +39,7 @@ public final class OwnStore {
 
     OwnStore(Broker broker, Mode mode, Environment environment, PluginLog logger) {
         this.broker = broker;
+        this.attempts = new Attempts(logger);
         this.offsets = broker.offsets();
         this.log = broker.log();
         this.mode = mode;

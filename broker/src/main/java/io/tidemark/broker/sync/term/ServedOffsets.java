@@ -69,7 +69,8 @@ public final class ServedOffsets {
 
     /** Lowers one offset like {@link #lowerAll}, and returns whether that was necessary. */
     private boolean lower(String row, int queueId, long own, long logEnd) {
-        long served = store.log.resumeAt(RowNames.topic(row), queueId, own, logEnd);
+        long served = store.attempts.get(
+                "reading a queue", () -> store.log.resumeAt(RowNames.topic(row), queueId, own, logEnd), own);
         if (served != own) {
             put(row, queueId, own, served);
         }

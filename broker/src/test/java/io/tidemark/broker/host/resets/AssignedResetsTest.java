@@ -38,6 +38,7 @@ class AssignedResetsTest {
                 String row = RowNames.of(topic, "billing");
 
                 consumers.assign(row, Map.of(0, 0L, 1, 0L));
+                consumers.endLongPolls(row, 0);
 
                 assertThat(List.of(0, 1)).as(topic).allMatch(queueId -> consumers.isAssigned(row, queueId));
             }

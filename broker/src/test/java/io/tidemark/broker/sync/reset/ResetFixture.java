@@ -5,6 +5,7 @@ import io.tidemark.broker.sync.FakeConsumers;
 import io.tidemark.broker.sync.TermFixture;
 import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.Sender;
+import io.tidemark.broker.sync.report.Attempts;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.wire.AdminCommand;
 import io.tidemark.broker.wire.QueueCause;
@@ -21,7 +22,7 @@ abstract class ResetFixture extends TermFixture {
     final FakeBroker broker = new FakeBroker();
     final FakeConsumers consumers = broker.consumers;
     final AdminChanges history = new AdminChanges(log, environment::nanos);
-    Resets resets = new Resets(broker, false, history, environment, log);
+    Resets resets = new Resets(broker, new Attempts(log), false, history, environment, log);
 
     ResetFixture() {
         broker.commit(ROW, 0, 200);
@@ -31,7 +32,7 @@ abstract class ResetFixture extends TermFixture {
     }
 
     void observe() {
-        resets = new Resets(broker, true, history, environment, log);
+        resets = new Resets(broker, new Attempts(log), true, history, environment, log);
     }
 
     Client connect(String id, Client.Style style, Client.Language language) {

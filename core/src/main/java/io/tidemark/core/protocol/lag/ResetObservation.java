@@ -128,7 +128,13 @@ public enum ResetObservation {
      *
      * <p>To drop the messages that are still in the cache, restart the consumer.
      */
-    CONTINUED_WITH_CACHE(18, FOLLOWED);
+    CONTINUED_WITH_CACHE(18, FOLLOWED),
+    /**
+     * The broker could not apply the reset, because RocketMQ threw an exception. The group keeps its old offset.
+     *
+     * <p>Find the exception in the broker's log, and reset only the affected queues again.
+     */
+    FAILED(19, LOST);
 
     private final int code;
     private final ResetState state;
