@@ -78,10 +78,6 @@ public final class BrokerEvents {
         replicator.term().committed(row, queueId);
         context.store.avoided.committed(row, queueId);
         context.store.touched.add(row, queueId);
-        if (waiter != null && !RowNames.isStorable(row)) {
-            waiter.fail(RowNames.NOT_STORABLE);
-            return;
-        }
         Status.State state = replicator.state();
         // The consumers of an observing slave have started from its old copy, so their commits could undo a reset.
         boolean unconfirmed = replicator.observes() && state == Status.State.SLAVE;

@@ -261,21 +261,6 @@ class ReplicatorTest {
         await().until(() -> strict || query(replicator).isDone());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aGroupThatTidemarkCannotStoreNeverWaitsForIt(boolean onSlave) {
-        tidemark.down = !onSlave;
-        broker.role = onSlave ? Role.SLAVE : Role.master(0);
-        Replicator replicator = start(50, false);
-        awaitState(replicator, onSlave ? "SLAVE" : "DETACHED");
-        CommitResult result = new CommitResult();
-
-        String row = "orders@billing.v2";
-        replicator.events().committed(row, 0, replicator.events().beginCommit(row, 0, 7, result));
-
-        assertThat(result.text).contains("not durable", "does not accept the name");
-    }
-
     @Test
     void savesAreRecordedWhileTidemarkHangs() {
         awaitState(start(60_000, false), "ATTACHED");

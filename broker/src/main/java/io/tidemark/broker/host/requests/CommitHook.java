@@ -79,7 +79,7 @@ final class CommitHook implements Exchange.Handler {
     public @Nullable RemotingCommand handle(Exchange exchange) throws Exception {
         String row = exchange.row();
         if (row == null) {
-            return withoutTidemark(exchange, exchange.process(), RowNames.NOT_STORABLE);
+            return exchange.process();
         }
         Client client = consumers.client(exchange, exchange.field("consumerGroup"));
         boolean isOneway = exchange.request.isOnewayRPC();
@@ -91,13 +91,7 @@ final class CommitHook implements Exchange.Handler {
         if (survivors != null) {
             survivors.correctCommit(exchange, sender);
         }
-        if (!RowNames.isReplicated(row)) {
-            return withoutTidemark(
-                    exchange,
-                    exchange.process(),
-                    "Tidemark stores no offsets of light message queues or of RocketMQ's own groups; commit oneway");
-        }
-        return commit(exchange, row, sender, command, sent);
+        return RowNames.isReplicated(row) ? commit(exchange, row, sender, command, sent) : exchange.process();
     }
 
     @Override
@@ -182,7 +176,8 @@ final class CommitHook implements Exchange.Handler {
 
     /** Returns the response to a commit that was ignored because of a reset. */
     private RemotingCommand ignored(Exchange exchange, Sender sender) {
-        return sender.isOutsider() && (admin.isInCommand(exchange) || beginsQueueReset(exchange))
+        return !isAwaited(exchange)
+                        || (sender.isOutsider() && (admin.isInCommand(exchange) || beginsQueueReset(exchange)))
                 ? RemotingCommand.createResponseCommand(Exchange.SUCCESS, "Offset has been previously reset")
                 : error(IGNORED);
     }
@@ -213,9 +208,10 @@ final class CommitHook implements Exchange.Handler {
                 && !AdminSession.of(exchange.connection.channel()).isConsumer();
     }
 
-    /** An observer responds as a stock broker does. */
+    /** An observer responds as a stock broker does, and so does each broker for a row that Tidemark does not keep. */
     private boolean isAwaited(Exchange exchange) {
-        return !exchange.request.isOnewayRPC() && !replicator.observes();
+        String row = exchange.request.isOnewayRPC() || replicator.observes() ? null : exchange.row();
+        return row != null && RowNames.isReplicated(row) && RowNames.isStorable(row);
     }
 
     private static RemotingCommand error(String remark) {

@@ -4,10 +4,6 @@ import java.util.regex.Pattern;
 
 /** Parses the names of the broker's rows, {@code topic@group}. */
 public final class RowNames {
-    /** Why a row is not {@link #isStorable}, with the remedy. */
-    public static final String NOT_STORABLE = "Tidemark does not accept the name of the topic or group;"
-            + " use names that RocketMQ's Java client accepts, or commit oneway";
-
     private static final Pattern STORABLE =
             Pattern.compile("(?:%RETRY%[-%|\\w.+]{0,383}|%DLQ%[-%|\\w.]{0,385}|[-%|\\w.]{1,127})@[-%|\\w]{1,255}");
 

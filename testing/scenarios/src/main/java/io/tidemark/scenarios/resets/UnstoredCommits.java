@@ -16,7 +16,7 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer commits synchronously where Tidemark does not get its offset. Such a commit fails, but the commit of mqadmin does not. */
+/** A consumer commits synchronously where Tidemark does not get its offset. Such a commit fails, except mqadmin's and one to a light message queue. */
 record UnstoredCommits(Distribution release) implements ResetScenario {
     private static final long TARGET = 10;
     private static final long SECOND_TARGET = 20;
@@ -48,7 +48,7 @@ record UnstoredCommits(Distribution release) implements ResetScenario {
             register(consumer, orders);
             check(orders, "a commit", commit(consumer, orders, orders.topic, COMMITTED), null);
             check(orders, "a negative offset", commit(consumer, orders, "%RETRY%" + orders.group, -1), "negative");
-            check(orders, "a light message queue", commit(consumer, orders, "%LMQ%sensor", 0), "light message");
+            check(orders, "a light message queue", commit(consumer, orders, "%LMQ%sensor", 0), null);
             commitBehindReset(consumer, orders);
         }
         if (release != Distribution.V4_9) {
