@@ -49,6 +49,9 @@ final class KnownReset {
     /** Whether a master has run since. A slave serves no reset that no master has received. */
     boolean hadMaster;
 
+    /** Whether a tool's reset has had the time to reach Tidemark. */
+    boolean wasSent;
+
     boolean wasTakenOnSlave;
 
     /** Whether a consumer has got the target from a master that had ended by then. */

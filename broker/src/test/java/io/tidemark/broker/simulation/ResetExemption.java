@@ -2,8 +2,8 @@ package io.tidemark.broker.simulation;
 
 /** The cases in which a reset may be lost, repeated or misjudged without a report. {@link ResetOracle} counts them. */
 enum ResetExemption {
-    /** Tidemark does not hold a reset that was made at the broker, and the broker has ended or changed its role. */
-    TOOLS_RESET_AND_RESTART,
+    /** A reset was made at the broker, which has ended or changed its role before it had the time to send that to Tidemark. */
+    TOOLS_RESET_UNSENT,
     /** A lite pull consumer has fetched the replay, and has committed one old offset for 20 s. The plan warns of that. */
     BLOCKED_LITE_PULL,
     /** A consumer has taken the reset on a slave or on an earlier process, and the broker gets an offset from before it. */

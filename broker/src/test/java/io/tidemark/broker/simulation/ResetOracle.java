@@ -21,6 +21,9 @@ final class ResetOracle {
     /** A slave drops the commits that it has taken when it learns of its master's last write. */
     private static final int POLL_MILLIS = 1_000;
 
+    /** The time that a healthy master needs to send a change. */
+    private static final int SEND_MILLIS = 300;
+
     /** The time that a reset needs to reach an attached broker. */
     private static final int ARRIVAL_MILLIS = World.SLICE_MILLIS;
 
@@ -90,8 +93,10 @@ final class ResetOracle {
                 // A load has come before the progress could reach Tidemark.
                 reset.commits.removeIf(commit -> !commit.isDurable && commit.offset != reset.target);
             }
-            if (reset.tools != null && !(reset.tools.equals(route) && reset.tools.isMaster())) {
-                exempt(reset, ResetExemption.TOOLS_RESET_AND_RESTART);
+            if (reset.tools != null && reset.tools.equals(route) && reset.tools.isMaster()) {
+                reset.wasSent |= world.millis - Math.max(reset.millis, steadyMillis) >= SEND_MILLIS;
+            } else if (reset.tools != null && !reset.wasSent) {
+                exempt(reset, ResetExemption.TOOLS_RESET_UNSENT);
             }
             for (int i = reset.commits.size() - 1; i >= 0 && !reset.commits.get(i).isDurable; i--) {
                 Commit commit = reset.commits.get(i);

@@ -52,6 +52,12 @@ record ResetScript(ResetSetup setup, List<Step> steps) {
         if (random.nextInt(4) == 0) {
             // A stuck consumer with a full cache sends no more pulls, so a reset waits for long.
             steps.addAll(List.of(new Step(Action.BLOCK, 0), new Step(Action.BLOCK, 1), new Step(Action.PRODUCE, 30)));
+            if (seed % 2 != 0) {
+                steps.add(new Step(Action.PASS, 50));
+                add(steps, Action.RESET_BY_TOOL, random);
+                add(steps, pick(List.of(Action.STOP_BROKER, Action.KILL_BROKER), random), random);
+                addRecovery(steps, random);
+            }
         }
         while (steps.size() < STEPS) {
             Action action = pick(ACTIONS, random);

@@ -42,9 +42,11 @@ public final class Lineage {
      *
      * rejected lists the groups with positions that Tidemark has rejected, if there are at most nine. A successor does not take the
      * absence of their rows for a delete. Without the field, that holds for all groups while the claim has skipped.
+     *
+     * ToolResets adds a last field to the text.
      */
 
-    private static final int LENGTH_MAX = 1_024;
+    static final int LENGTH_MAX = 1_024;
     private static final int VERSIONS_MAX = 6;
     private static final int CLUSTER_LENGTH_MAX = 127;
     private static final int RADIX = Character.MAX_RADIX;

@@ -9,6 +9,7 @@ import io.tidemark.broker.sync.decision.Fact;
 import io.tidemark.broker.sync.decision.Facts;
 import io.tidemark.broker.sync.decision.Rule;
 import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.lineage.ToolResets;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.AdminChanges;
@@ -56,6 +57,7 @@ final class Merge {
     private final Map<String, Row> moved;
 
     private final AdminChanges.Unwritten admins;
+    private final ToolResets toolResets;
     private final TableCopy copy;
     private final HeldPositions held;
 
@@ -86,6 +88,9 @@ final class Merge {
                 : Math.min(Math.max(origin.state.appliedRevision, evidence.lineage.appliedRevision), stored.revision);
         this.moved = origin.table.changes();
         this.admins = inbox.adminChanges.unwritten();
+        this.toolResets = evidence.log == Evidence.Log.SAME && !stored.overflowed
+                ? ToolResets.in(stored.claim.lineage)
+                : ToolResets.NONE;
         this.copy = new TableCopy(store.offsets);
         this.held = new HeldPositions(store, inbox.resets, copy, /* isLoad= */ true);
         this.names = new HashSet<>(store.offsets.rows().keySet());
@@ -163,7 +168,12 @@ final class Merge {
     private void mergeRow(String name) {
         Row row = stored.rows.get(name);
         Row unseen = stored.unseen.get(name);
-        if (row != null && copy.putListed(row) && unseen == null && !Rows.hasHeld(row) && !moved.containsKey(name)) {
+        if (row != null
+                && copy.putListed(row)
+                && unseen == null
+                && !Rows.hasHeld(row)
+                && !moved.containsKey(name)
+                && !toolResets.mayHave(name)) {
             return;
         }
         boolean accepts = inbox.followsChanges(name)
@@ -180,6 +190,10 @@ final class Merge {
             mergeAbsentRow(name);
         } else {
             Map<Integer, Long> resets = new TreeMap<>();
+            Map<Integer, Long> ofTools = toolResets.waitingIn(row);
+            ofTools.keySet()
+                    .removeIf(queueId ->
+                            Rows.isHeld(row, queueId) || Rows.changes(unseen, queueId) || !mayStillWait(name, queueId));
             for (int i = 0; i < row.size(); i++) {
                 boolean isUnseen = Rows.changes(unseen, row.queueId(i));
                 if (row.held(i) && !isUnseen && wasAppliedBefore(name, row.queueId(i), row.offset(i))) {
@@ -189,12 +203,25 @@ final class Merge {
                     boolean givesWay = (isUnseen || stored.overflowed) && admins.has(name, row.queueId(i));
                     Long target = mergeReset(name, row.queueId(i), row.offset(i), isUnseen, accepts && !givesWay);
                     resets.compute(row.queueId(i), (queueId, none) -> target);
-                } else {
-                    mergePosition(name, row.queueId(i), row.offset(i), isUnseen);
+                } else if (!mergePosition(
+                        name, row.queueId(i), row.offset(i), isUnseen, ofTools.containsKey(row.queueId(i)))) {
+                    ofTools.remove(row.queueId(i));
                 }
             }
             held.reset(name, resets);
+            if (!ofTools.isEmpty()) {
+                inbox.resets.loadOfTools(name, ofTools);
+            }
         }
+    }
+
+    /** Whether this broker knows of nothing that has ended a tool's reset, and has no record of its own for the position. */
+    private boolean mayStillWait(String name, int queueId) {
+        return inbox.followsChanges(name)
+                && !inbox.resets.has(name, queueId, Objects.requireNonNull(Rows.offset(stored.rows.get(name), queueId)))
+                && !store.touched.wasReset(name)
+                && !inbox.resets.early.hasStarted(name, queueId)
+                && !comparison.hasServedReset(name, queueId);
     }
 
     /** Whether this master had applied a held reset before an internal error. Its record knows what has become of it since. */
@@ -325,16 +352,26 @@ final class Merge {
         return clamp(name, queueId, offset, bound);
     }
 
-    /** @param isUnseen whether a slave or a client wrote Tidemark's offset, which the lineage therefore does not cover */
-    private void mergePosition(String name, int queueId, long offset, boolean isUnseen) {
+    /**
+     * Decides a position that Tidemark does not hold.
+     *
+     * @param isUnseen whether a slave or a client wrote Tidemark's offset, which the lineage therefore does not cover
+     * @param isToolsReset whether that offset is the target of a tool's reset, which a commit from a consumer's memory does not end
+     * @return whether the broker continues from Tidemark's offset
+     */
+    private boolean mergePosition(String name, int queueId, long offset, boolean isUnseen, boolean isToolsReset) {
         boolean byOthers = isUnseen || stored.overflowed;
         Long before = origin.table.get(name, queueId);
         Long own = store.ownOffset(name, queueId);
         Long proven = evidence.provenOffset(name, queueId, offset, 0);
+        EarlyRequests.OwnCommits commits = isToolsReset ? inbox.resets.early.ownCommits(name, queueId) : null;
+        boolean isMoved = commits != null && commits.leaveRoomFor(offset, own)
+                ? Rows.changes(origin.unsent.get(name), queueId)
+                : isMoved(name, queueId);
         Decision decision = Decision.of(comparison
                 .facts(name, queueId, before, offset, byOthers)
                 .provenTo(proven == null && byOthers ? (Long) afterCheckpoint(name, queueId, before, offset) : proven)
-                .with(Fact.MOVED, isMoved(name, queueId))
+                .with(Fact.MOVED, isMoved)
                 .with(Fact.UNSEEN, isUnseen));
         Long taken = decision.isTaken() ? decision.offset() : releasedReset(name, queueId, own, offset);
         if (taken != null) {
@@ -363,6 +400,7 @@ final class Merge {
                         name, queueId, before, store.log.repeats(RowNames.topic(name), queueId, before, usable));
             }
         }
+        return proven != null && !isMoved && (decision.isTaken() || decision.rule == Rule.SAME_OFFSET);
     }
 
     /** Returns as much of a slave's commit as the log proves beyond the checkpoint. */

@@ -3,7 +3,9 @@ package io.tidemark.broker.sync.master;
 import io.tidemark.broker.sync.lineage.OwnProgress;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.TableState;
+import io.tidemark.broker.sync.lineage.ToolResets;
 import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.report.Invariant;
 import io.tidemark.broker.sync.table.AdminChanges;
 import io.tidemark.broker.sync.table.Commits;
@@ -78,6 +80,7 @@ final class Publisher {
     private final OwnStore store;
     private final Inbox inbox;
     private final Environment environment;
+    private final PluginLog logger;
     private final Tidemark tidemark;
     final MasterClaim claim;
     private final long token;
@@ -113,6 +116,11 @@ final class Publisher {
     private Stamps scannedStamps = Stamps.NONE;
     private OwnProgress scannedProgress = OwnProgress.NONE;
     private long scannedNanos;
+
+    /** The resets of admin tools that the last write was to list, and the number of rows that it had no space for. */
+    private ToolResets listedResets = ToolResets.NONE;
+
+    private int unlistedRows;
     private long movedNanos;
     private long fullScanNanos;
     private long activeScanNanos;
@@ -155,6 +163,7 @@ final class Publisher {
         this.store = context.store;
         this.inbox = context.inbox;
         this.environment = context.environment;
+        this.logger = context.logger;
         this.tidemark = tidemark;
         this.claim = stored.claim;
         this.token = stored.claim.token;
@@ -391,7 +400,11 @@ final class Publisher {
         stamps = stamps.sharedWith(store.mark.read().stamps);
         OwnProgress reached = progress.get();
         boolean moved = !changes.isEmpty() || !reached.equals(scannedProgress) || !stamps.equals(scannedStamps);
-        if (!moved && commits.waiters.isEmpty() && mark == scannedMark && inbox.adminChanges.isEmpty()) {
+        if (!moved
+                && commits.waiters.isEmpty()
+                && mark == scannedMark
+                && inbox.adminChanges.isEmpty()
+                && inbox.resets.waitingOfTools().equals(listedResets)) {
             return null;
         }
         movedNanos = moved ? now : movedNanos;
@@ -463,7 +476,28 @@ final class Publisher {
         boolean awaited = inbox.commits.isAwaited() || (batch != null && !batch.waiters.isEmpty());
 
         return new Write(
-                token, number, appliedRevision, holdBack.safePosition(), mark, skipped.count(), text, rows, !awaited);
+                token,
+                number,
+                appliedRevision,
+                holdBack.safePosition(),
+                mark,
+                skipped.count(),
+                withToolResets(text),
+                rows,
+                !awaited);
+    }
+
+    private String withToolResets(String text) {
+        listedResets = inbox.resets.waitingOfTools();
+        String complete = listedResets.writeInto(text);
+        int unlisted = listedResets.size() - ToolResets.in(complete).size();
+        if (unlisted > 0 && unlistedRows == 0) {
+            logger.warn("too many resets of admin tools wait for their consumers, so only the latest rows="
+                    + (listedResets.size() - unlisted)
+                    + " survive a restart or failover of this broker; reset the others with: tidemark offsets reset");
+        }
+        unlistedRows = unlisted;
+        return complete;
     }
 
     private List<RejectedOffset> write(Write write) throws IOException {

@@ -25,11 +25,15 @@ final class EnforcedReset extends Reset {
         TIDEMARK,
         /** Tidemark's, in a load. A stock broker that has restarted would redirect no pull. */
         LOAD,
-        /** An admin tool's, at the broker. Tidemark does not hold it. */
+        /** An admin tool's, at the broker. Tidemark does not hold it, but the lineage lists it while it waits. */
         BROKER
     }
 
     final Origin origin;
+
+    /** Whether an admin tool has made the reset, at this master or at an earlier one. */
+    boolean isOfTool;
+
     private final List<Reader> readers = new ArrayList<>(1);
 
     /** The lowest offset that a consumer may have from before the reset, and the one up to which the group had pulled. */

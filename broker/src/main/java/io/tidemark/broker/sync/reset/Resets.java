@@ -5,6 +5,7 @@ import static java.util.Collections.emptyList;
 import static java.util.Collections.emptyMap;
 import static java.util.Collections.singletonMap;
 
+import io.tidemark.broker.sync.lineage.ToolResets;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.Consumers;
@@ -20,8 +21,10 @@ import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.AdminCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,6 +51,9 @@ public final class Resets {
     /** How long to wait for a consumer's other queues, because each request 220 is a pause. It commits them all every 5 s. */
     private static final long GATHER_NANOS = TimeUnit.SECONDS.toNanos(6);
 
+    /** More rows than a lineage has space for. */
+    private static final int TOOL_ROWS_MAX = 64;
+
     public final EarlyRequests early;
 
     private final Broker broker;
@@ -60,6 +66,9 @@ public final class Resets {
 
     /** By row name and queue id. Changed only under the lock. */
     private final Map<String, Map<Integer, Reset>> rows = new ConcurrentHashMap<>();
+
+    /** The rows in which an admin tool's reset may wait, oldest first. */
+    private final Set<String> toolRows = new LinkedHashSet<>();
 
     private volatile BiConsumer<String, Map<Integer, Long>> listener = (row, targets) -> {};
     private long tickedNanos;
@@ -134,7 +143,46 @@ public final class Resets {
             listener.accept(row, targets);
         } else {
             enforce(row, queue -> before.getOrDefault(queue.id, NONE), targets, Origin.BROKER);
+            markAsTools(row, targets);
         }
+    }
+
+    /** Rebuilds the resets of admin tools that have waited at the previous master. */
+    public synchronized void loadOfTools(String row, Map<Integer, Long> targets) {
+        load(row, targets);
+        markAsTools(row, targets);
+    }
+
+    private void markAsTools(String row, Map<Integer, Long> targets) {
+        of(row).forEach((queueId, reset) -> {
+            if (reset instanceof EnforcedReset && targets.containsKey(queueId)) {
+                ((EnforcedReset) reset).isOfTool = true;
+            }
+        });
+        toolRows.remove(row);
+        toolRows.add(row);
+        if (toolRows.size() > TOOL_ROWS_MAX) {
+            toolRows.remove(toolRows.iterator().next());
+        }
+    }
+
+    /** Returns the resets of admin tools that no consumer has followed yet. One that was followed must not be loaded again. */
+    public synchronized ToolResets waitingOfTools() {
+        ToolResets waiting = ToolResets.NONE;
+        for (String row : new ArrayList<>(toolRows)) {
+            SortedMap<Integer, Long> targets = new TreeMap<>();
+            forEach(row, reset -> {
+                if (reset instanceof EnforcedReset && ((EnforcedReset) reset).isOfTool && reset.waits()) {
+                    targets.put(reset.queue.id, reset.target);
+                }
+            });
+            if (targets.isEmpty()) {
+                toolRows.remove(row);
+            } else {
+                waiting = waiting.with(row, targets);
+            }
+        }
+        return waiting;
     }
 
     /** The records precede the table's change, so that a request that sees a target waits for the lock. */

@@ -2,6 +2,7 @@ package io.tidemark.broker.sync.slave;
 
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.Lineage;
+import io.tidemark.broker.sync.lineage.ToolResets;
 import io.tidemark.broker.sync.table.Commits;
 import io.tidemark.broker.sync.table.EarlyRequests;
 import io.tidemark.broker.sync.table.Rows;
@@ -20,9 +21,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The held resets that a slave serves while its master is down. Once a consumer has taken one, the slave releases the hold, so that the next
+ * The held resets, and those of admin tools, that a slave serves while its master is down. Once a consumer has taken one, the slave releases the hold, so that the next
  * master does not apply the reset again. Thread-safe, by the lock of the {@link Standby}.
  */
 final class ServedResets implements EarlyRequests.Slave {
@@ -63,8 +65,12 @@ final class ServedResets implements EarlyRequests.Slave {
     public boolean isHeld(String row, int queueId) {
         synchronized (standby) {
             StoredState state = standby.state();
-            return state != null && Rows.isHeld(state.rows.get(row), queueId);
+            return state != null && waits(state.rows.get(row), queueId, ToolResets.in(state.claim.lineage));
         }
+    }
+
+    private static boolean waits(@Nullable Row stored, int queueId, ToolResets ofTools) {
+        return Rows.isHeld(stored, queueId) || ofTools.waitingIn(stored).containsKey(queueId);
     }
 
     @Override
@@ -89,35 +95,56 @@ final class ServedResets implements EarlyRequests.Slave {
     }
 
     /**
-     * Releases the resets that consumers have taken in these rows, and returns whether that took a write. The write is the master's next one,
+     * Releases the resets that consumers have taken in these rows, and returns the claim after that write, or null if none was needed. The write is the master's next one,
      * and changes no offset. It is thus fenced if the master has returned, and leaves alone a reset that no master has received.
      */
-    boolean release(Tidemark tidemark, MasterClaim claim, Set<String> names) throws IOException {
+    @Nullable
+    MasterClaim release(Tidemark tidemark, MasterClaim claim, Set<String> names) throws IOException {
+        ToolResets listed = ToolResets.in(claim.lineage);
+        ToolResets remaining = listed;
         List<Row> rows = new ArrayList<>();
         for (String name : names) {
             SortedMap<Integer, Long> taken = taken(name);
             if (!taken.isEmpty()) {
                 Row stored = tidemark.row(name).rows.stream().findFirst().orElse(null);
                 taken.entrySet()
-                        .removeIf(reset -> !Rows.isHeld(stored, reset.getKey())
+                        .removeIf(reset -> !waits(stored, reset.getKey(), listed)
                                 || !Objects.equals(Rows.offset(stored, reset.getKey()), reset.getValue()));
+                SortedMap<Integer, Long> ofTools = listed.waitingIn(stored);
+                remaining = ofTools.keySet().removeAll(taken.keySet()) ? remaining.with(name, ofTools) : remaining;
             }
             if (!taken.isEmpty()) {
                 rows.add(Rows.of(name, false, taken));
             }
         }
         if (rows.isEmpty()) {
-            return false;
+            return null;
         }
         List<Row> request = Rows.firstRequest(rows);
-        tidemark.write(
-                new Write(claim.token, claim.sequence + 1, 0, claim.logPosition, 0, 0, claim.lineage, request, false));
+        String lineage = remaining.writeInto(claim.lineage);
+        tidemark.write(new Write(claim.token, claim.sequence + 1, 0, claim.logPosition, 0, 0, lineage, request, false));
         synchronized (standby) {
             request.forEach(row -> offers.getOrDefault(row.key(), Collections.emptyMap())
                     .keySet()
                     .removeAll(Rows.positions(row).keySet()));
         }
-        return true;
+        return claim.with(lineage, claim.logPosition).afterWrite();
+    }
+
+    /** Drops the commits of positions at which a tool's reset still waits. Tidemark itself ignores only those of held positions. */
+    static void dropOverToolResets(Tidemark tidemark, MasterClaim claim, Map<String, SortedMap<Integer, Long>> commits)
+            throws IOException {
+        ToolResets listed = ToolResets.in(claim.lineage);
+        for (Map.Entry<String, SortedMap<Integer, Long>> row : commits.entrySet()) {
+            if (listed.mayHave(row.getKey())) {
+                tidemark.row(row.getKey())
+                        .rows
+                        .forEach(stored -> row.getValue()
+                                .keySet()
+                                .removeAll(listed.waitingIn(stored).keySet()));
+            }
+        }
+        commits.values().removeIf(Map::isEmpty);
     }
 
     private SortedMap<Integer, Long> taken(String row) {

@@ -8,6 +8,7 @@ import io.tidemark.broker.sync.decision.Facts;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.lineage.ToolResets;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.RowNames;
@@ -151,7 +152,9 @@ final class SlaveQueries {
                 Long proven = evidence.provenOffset(query.row, query.queueId, stored, standby.provenEnd(evidence));
                 taken = Decision.of(facts.provenTo(proven)).offset();
             }
-            if (isHeld && stored != null && stored.equals(taken == null ? own : taken)) {
+            boolean waits = isHeld
+                    || ToolResets.in(evidence.claim.lineage).waitingIn(row).containsKey(query.queueId);
+            if (waits && stored != null && stored.equals(taken == null ? own : taken)) {
                 resets.offer(query.row, query.queueId, stored, evidence.lineage);
             }
         }

@@ -299,11 +299,12 @@ public final class SlaveTerm extends Term {
         commits.forEach((row, positions) -> positions.replaceAll(
                 (queueId, offset) -> context.store.log.clamp(RowNames.topic(row), queueId, offset, provenEnd)));
         MasterClaim current = polled;
-        while (resets.release(tidemark, current, commits.keySet())) {
+        for (MasterClaim next; (next = resets.release(tidemark, current, commits.keySet())) != null; ) {
             // The next poll must not take this write for the master's.
-            current = current.afterWrite();
+            current = next;
             claim = current;
         }
+        ServedResets.dropOverToolResets(tidemark, current, commits);
         List<Row> rows = new ArrayList<>();
         commits.forEach((row, positions) -> rows.add(Rows.of(row, false, positions)));
         while (!rows.isEmpty()) {

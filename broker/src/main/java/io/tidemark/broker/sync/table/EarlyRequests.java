@@ -3,6 +3,7 @@ package io.tidemark.broker.sync.table;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.Sender;
+import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ public final class EarlyRequests {
         private boolean hasPulled;
 
         /** Whether a consumer has continued from an offset that it got from this broker, or a tool has set one. */
-        private boolean hasStarted;
+        private volatile boolean hasStarted;
 
         /** The first commit that came before that. */
         private volatile long first = NONE;
@@ -128,6 +129,12 @@ public final class EarlyRequests {
         Map<Integer, OwnCommits> positions = rows.get(row);
         OwnCommits commits = positions == null ? null : positions.get(queueId);
         return commits == null || commits.first == NONE ? null : commits;
+    }
+
+    /** Whether a consumer has continued from an offset that it got from this broker. */
+    public boolean hasStarted(String row, int queueId) {
+        OwnCommits commits = rows.getOrDefault(row, Collections.emptyMap()).get(queueId);
+        return commits != null && commits.hasStarted;
     }
 
     public OwnCommits of(String row, int queueId) {

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 /** The commands that an operator types for a group, and checks of their output. The checks do nothing on the stock side. */
 record Operator(Subscription subscription) {
@@ -22,6 +23,30 @@ record Operator(Subscription subscription) {
     /** Runs {@code offsets reset} for the topic, and returns all that it prints. */
     String reset(String... options) throws IOException, InterruptedException {
         return tools().screen(resetCommand(options));
+    }
+
+    /**
+     * Sends the request of {@code mqadmin resetOffsetByTime} for a running group, on either side. Waits until Tidemark has the target.
+     *
+     * @param millis a time that selects the target, or -1 for the end
+     */
+    void resetAtBroker(long target, long millis) throws IOException {
+        Map<String, ?> fields = Map.of(
+                "topic",
+                subscription.topic,
+                "group",
+                subscription.group,
+                "timestamp",
+                millis,
+                "isForce",
+                true,
+                "offset",
+                -1);
+        subscription
+                .stage
+                .remoting()
+                .call(subscription.broker.address(), RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields);
+        subscription.awaitInTidemark(target);
     }
 
     /** Returns the targets of a reset's plan, by queue id. */

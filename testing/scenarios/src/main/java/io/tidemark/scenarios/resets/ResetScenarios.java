@@ -14,8 +14,9 @@ public final class ResetScenarios {
     public static List<Scenario> all() {
         List<Scenario> all = new ArrayList<>();
         for (Distribution release : List.of(Distribution.V5_5_1, Distribution.V4_9)) {
-            all.add(new StuckSkip(release, false));
-            all.add(new StuckSkip(release, true));
+            all.add(new StuckSkip(release, false, false));
+            all.add(new StuckSkip(release, false, true));
+            all.add(new StuckSkip(release, true, false));
             all.add(new ReplayOnSlave(release));
             all.add(new UnstoredCommits(release));
             all.add(new SeenOutcomes(release));

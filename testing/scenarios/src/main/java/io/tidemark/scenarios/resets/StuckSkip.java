@@ -19,8 +19,9 @@ import java.util.Map;
  * arrives before the broker has loaded the reset, and must not cancel it.
  *
  * @param loadsLate whether the load comes only after {@code tidemarkAttachTimeoutMillis}
+ * @param byMqadmin whether the skip is made at the broker, and not in Tidemark
  */
-record StuckSkip(Distribution release, boolean loadsLate) implements Scenario {
+record StuckSkip(Distribution release, boolean loadsLate, boolean byMqadmin) implements Scenario {
     private static final long STUCK = 10;
     private static final long END = 200;
 
@@ -29,13 +30,13 @@ record StuckSkip(Distribution release, boolean loadsLate) implements Scenario {
 
     @Override
     public String name() {
-        return "stuck-skip-" + (loadsLate ? "late-" : "") + release.version();
+        return "stuck-skip-" + (loadsLate ? "late-" : "") + (byMqadmin ? "mqadmin-" : "") + release.version();
     }
 
     @Override
     public String description() {
-        return "a stuck consumer's backlog is skipped, and the broker restarts with a "
-                + (loadsLate ? "timed-out" : "slow") + " load";
+        return "a stuck consumer's backlog is skipped" + (byMqadmin ? " with mqadmin" : "")
+                + ", and the broker restarts with a " + (loadsLate ? "timed-out" : "slow") + " load";
     }
 
     @Override
@@ -63,11 +64,15 @@ record StuckSkip(Distribution release, boolean loadsLate) implements Scenario {
                 other.awaitAt(orders.broker, 1);
             }
         }
-        orders.reset(END);
+        Operator operator = new Operator(orders);
+        if (byMqadmin) {
+            operator.resetAtBroker(END, -1);
+        } else {
+            orders.reset(END);
+        }
         if (side.hasPlugin()) {
             orders.awaitAt(orders.broker, END);
         }
-        Operator operator = new Operator(orders);
         if (earlier.isEmpty()) {
             operator.checkDescription("A reset is waiting");
         }

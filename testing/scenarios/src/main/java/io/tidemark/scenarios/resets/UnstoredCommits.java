@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.resets;
 
+import io.tidemark.scenarios.clients.CountingConsumer;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
@@ -30,7 +31,7 @@ record UnstoredCommits(Distribution release) implements ResetScenario {
 
     @Override
     public String description() {
-        return "synchronous commits behind a reset, beyond the queue's end after a crash, and of a light message queue";
+        return "synchronous commits behind a reset, also mqadmin's after a crash, beyond the queue's end, and of a light message queue";
     }
 
     @Override
@@ -40,7 +41,8 @@ record UnstoredCommits(Distribution release) implements ResetScenario {
         broker.start();
         Subscription orders = new Subscription(side, broker, side.topic(), side.group());
         Subscription survivor = new Subscription(side, broker, "survivor-" + side.topic(), "survivor-" + side.group());
-        for (Subscription subscription : List.of(orders, survivor)) {
+        Subscription paused = orders.beside("paused");
+        for (Subscription subscription : List.of(orders, survivor, paused)) {
             subscription.fillTo(TARGET, END);
             subscription.commit(COMMITTED);
         }
@@ -54,6 +56,10 @@ record UnstoredCommits(Distribution release) implements ResetScenario {
         if (release != Distribution.V4_9) {
             resetOneQueueAgain(orders);
         }
+        try (Remoting consumer = new Remoting()) {
+            register(consumer, paused);
+            new Operator(paused).resetAtBroker(TARGET, paused.timeOf(TARGET));
+        }
         broker.kill();
         broker.start();
         try (Remoting consumer = new Remoting()) {
@@ -62,6 +68,33 @@ record UnstoredCommits(Distribution release) implements ResetScenario {
             check(survivor, "a survivor's commit", response, "stored offset=" + END + " instead");
             checkOffset(survivor, END);
         }
+        resumeAfterCrash(paused);
+    }
+
+    /** The consumer has missed mqadmin's reset, and commits the offset in its memory. Its successor must replay, and a later one must not. */
+    private static void resumeAfterCrash(Subscription paused) throws Exception {
+        try (Remoting consumer = new Remoting()) {
+            register(consumer, paused);
+            check(
+                    paused,
+                    "a commit behind mqadmin's reset, after a crash",
+                    commit(consumer, paused, paused.topic, COMMITTED),
+                    "the queue was reset");
+        }
+        checkOffset(paused, TARGET);
+        CountingConsumer successor = paused.pushConsumer();
+        successor.client.start();
+        paused.sendAndAwait(successor::received);
+        paused.broker.process().await("the consumer commits the new messages", paused::isSettled);
+        paused.broker.stop();
+        paused.broker.start();
+        paused.sendAndAwait(successor::received);
+        List<Long> received = successor.received();
+        int missing = Subscription.missing(received, TARGET, END);
+        long repeated = received.size() - received.stream().distinct().count();
+        paused.expect(
+                "the replay lacks %d messages, and repeats %d".formatted(missing, repeated),
+                missing == 0 && repeated == 0);
     }
 
     private static void commitBehindReset(Remoting consumer, Subscription orders) throws Exception {
