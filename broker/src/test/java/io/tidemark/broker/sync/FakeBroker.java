@@ -61,6 +61,9 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
     volatile @Nullable Error roleFailure;
     /** If set, is thrown by {@link #isDispatched}. */
     volatile @Nullable Error logFailure;
+    /** If set, is thrown by {@link #contains}. */
+    volatile @Nullable Error queueFailure;
+
     /** If set, is thrown by {@link #replace} while a reset is assigned. */
     volatile @Nullable Error resetFailure;
 
@@ -356,6 +359,7 @@ public final class FakeBroker implements Broker, BrokerOffsets, MessageLog, Stor
 
     @Override
     public boolean contains(String topic, int queueId, long offset, long logEnd) {
+        failWith(queueFailure);
         return clamp(topic, queueId, offset, logEnd) == offset;
     }
 

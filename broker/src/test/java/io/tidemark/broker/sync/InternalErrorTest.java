@@ -3,6 +3,7 @@ package io.tidemark.broker.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.sync.port.Mode;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,21 @@ class InternalErrorTest extends TermFixture {
         tidemark.reset(ROW, 0, 10);
 
         assertConsumerKeepsItsProgress(failToAttach(broker));
+    }
+
+    @Test
+    void anObserverThatCannotReadAQueueDropsItsResetAndGoesOn() {
+        FakeBroker observer = first.broker.saved();
+        observer.mode = Mode.OBSERVE;
+        observer.queueFailure = missingClass;
+        tidemark.reset(ROW, 0, 10);
+
+        start(observer).run(2);
+
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
+        assertThat(tidemark.notices).contains("dropped-changes").doesNotContain("failed-changes");
+        assertThat(log.errors).isNotEmpty();
+        log.errors.clear();
     }
 
     private Running failToAttach(FakeBroker broker) {

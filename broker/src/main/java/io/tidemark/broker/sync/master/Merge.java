@@ -236,6 +236,13 @@ final class Merge {
         descent.addUnstampedReset(name);
         report.includesStored = false;
         copy.put(name, Rows.positions(row));
+        if (!inbox.followsChanges(name)) {
+            if ((unseen != null && Rows.isReset(unseen)) || (row != null && Rows.hasHeld(row))) {
+                report.dropped.add(name);
+                copy.resendRow(name);
+            }
+            return;
+        }
         if (unseen != null && unseen.replace()) {
             held.fail(name, Rows.positions(row));
             return;
@@ -247,7 +254,7 @@ final class Merge {
                     && store.attempts.get("merging a row", () -> offset.equals(store.ownOffset(name, queueId)), false);
             if (isHeld && !isUnseen && wasAppliedBefore(name, queueId, offset)) {
                 held.keep(name, Collections.singleton(queueId));
-            } else if (isHeld && hasIt && inbox.followsChanges(name)) {
+            } else if (isHeld && hasIt) {
                 held.reset(name, Collections.singletonMap(queueId, offset));
             } else if (isHeld || (isUnseen && !hasIt)) {
                 held.fail(name, queueId, offset);
