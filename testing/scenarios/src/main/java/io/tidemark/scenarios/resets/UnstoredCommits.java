@@ -58,7 +58,8 @@ record UnstoredCommits(Distribution release) implements ResetScenario {
         }
         try (Remoting consumer = new Remoting()) {
             register(consumer, paused);
-            new Operator(paused).resetAtBroker(TARGET, paused.timeOf(TARGET));
+            // RocketMQ 4.9 selects the message that is nearest to a time, so only the start is certain.
+            new Operator(paused).resetAtBroker(0, paused.timeOf(0));
         }
         broker.kill();
         broker.start();
@@ -81,7 +82,7 @@ record UnstoredCommits(Distribution release) implements ResetScenario {
                     commit(consumer, paused, paused.topic, COMMITTED),
                     "the queue was reset");
         }
-        checkOffset(paused, TARGET);
+        checkOffset(paused, 0);
         CountingConsumer successor = paused.pushConsumer();
         successor.client.start();
         paused.sendAndAwait(successor::received);
@@ -90,7 +91,7 @@ record UnstoredCommits(Distribution release) implements ResetScenario {
         paused.broker.start();
         paused.sendAndAwait(successor::received);
         List<Long> received = successor.received();
-        int missing = Subscription.missing(received, TARGET, END);
+        int missing = Subscription.missing(received, 0, END);
         long repeated = received.size() - received.stream().distinct().count();
         paused.expect(
                 "the replay lacks %d messages, and repeats %d".formatted(missing, repeated),
