@@ -87,7 +87,7 @@ final class BrokerFault {
 
     private final Plan plan;
     private final LongSupplier millis;
-    private final Map<Object, Object> proxies = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> proxies = new IdentityHashMap<>();
     private boolean isArmed;
     private int calls;
     private long firstMillis;

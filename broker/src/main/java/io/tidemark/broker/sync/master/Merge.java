@@ -372,9 +372,8 @@ final class Merge {
         Long own = store.ownOffset(name, queueId);
         Long proven = evidence.provenOffset(name, queueId, offset, 0);
         EarlyRequests.OwnCommits commits = isToolsReset ? inbox.resets.early.ownCommits(name, queueId) : null;
-        boolean isMoved = commits != null && commits.leaveRoomFor(offset, own)
-                ? Rows.changes(origin.unsent.get(name), queueId)
-                : isMoved(name, queueId);
+        boolean ignoresCommits = commits != null && commits.leaveRoomFor(offset, own);
+        boolean isMoved = ignoresCommits ? Rows.changes(origin.unsent.get(name), queueId) : isMoved(name, queueId);
         Decision decision = Decision.of(comparison
                 .facts(name, queueId, before, offset, byOthers)
                 .provenTo(proven == null && byOthers ? (Long) afterCheckpoint(name, queueId, before, offset) : proven)
