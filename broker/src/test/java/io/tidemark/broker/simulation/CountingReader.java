@@ -5,7 +5,6 @@ import io.tidemark.broker.sync.port.Client;
 import io.tidemark.broker.sync.port.Sender;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Reads one message of one queue in each slice, and records each time that it moves back. If the plug-in's part of a request throws, the
@@ -104,6 +103,6 @@ final class CountingReader {
 
     /** Whether Tidemark has the offset up to which the reader has got. */
     boolean isStoredIn(SimulatedTidemark tidemark) {
-        return !tidemark.isHeld(position) && Objects.equals(tidemark.offset(position), reached);
+        return !tidemark.isHeld(position) && tidemark.offset(position) == reached;
     }
 }
