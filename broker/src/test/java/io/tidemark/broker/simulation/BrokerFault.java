@@ -47,10 +47,11 @@ final class BrokerFault {
 
     /**
      * Whether a method that throws has had its effect, where that is not drawn. A request that has been written to its connection cannot
-     * throw any more. Delayed messages whose delivery RocketMQ refuses to schedule stay undelivered, with or without the plug-in.
+     * throw any more. The plug-in does not repair a half done hold or release of delayed messages, because a second release would deliver
+     * each of them twice.
      */
     private static final Map<String, Boolean> FIXED_EFFECTS =
-            Map.of("Consumers.sendReset", false, "DelayLevels.release", true);
+            Map.of("Consumers.sendReset", false, "DelayLevels.hold", false, "DelayLevels.release", true);
 
     /** Which calls throw, from the first on. */
     enum Span {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The broker's own offset table. Rows are named {@code topic@group}. Thread-safe. */
 public interface BrokerOffsets {
-    /** Returns the live table, which the broker's threads keep changing. The caller must not modify it. */
+    /** Returns the live table, which the broker's threads keep changing. It is always the same map. The caller must not modify it. */
     Map<String, ? extends Map<Integer, Long>> rows();
 
     /** Finds a position's offset in a table or in a copy of it. */

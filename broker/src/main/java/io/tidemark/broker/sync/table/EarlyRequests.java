@@ -41,7 +41,7 @@ public final class EarlyRequests {
         private volatile long first = NONE;
 
         private OwnCommits(String row, int queueId) {
-            long stored = Rows.offset(offsets.rows(), row, queueId);
+            long stored = Rows.offset(table, row, queueId);
             this.before = stored < 0 ? null : stored;
             this.row = row;
             this.queueId = queueId;
@@ -92,13 +92,16 @@ public final class EarlyRequests {
     }
 
     private final Map<String, Map<Integer, OwnCommits>> rows = new ConcurrentHashMap<>();
-    private final BrokerOffsets offsets;
+
+    /** The broker's live table. Recording makes no call into the broker, because a request that it misses can undo a reset. */
+    private final Map<String, ? extends Map<Integer, Long>> table;
+
     private final boolean isNeeded;
     private volatile boolean isRecording;
     private volatile @Nullable Slave slave;
 
     public EarlyRequests(BrokerOffsets offsets, boolean isNeeded) {
-        this.offsets = offsets;
+        this.table = offsets.rows();
         this.isNeeded = isNeeded;
         this.isRecording = isNeeded;
     }
