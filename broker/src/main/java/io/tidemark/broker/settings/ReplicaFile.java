@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * script writes that comment, and looks for this class's name to learn whether a jar reads it.
  */
 final class ReplicaFile {
-    private static final Pattern COMMENT = Pattern.compile("(?m)^# Only for the broker that starts with (.+)$");
+    private static final Pattern COMMENT = Pattern.compile("(?m)^# only-for-broker-conf: (.+)$");
 
     final Path path;
 
