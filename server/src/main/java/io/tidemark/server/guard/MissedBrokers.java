@@ -180,7 +180,7 @@ final class MissedBrokers {
 
     private String state(String broker, Halves halves) {
         if (site.observes(broker)) {
-            return "its plug-in only observes";
+            return "it runs with tidemarkMode=observe";
         } else if (site.isForgotten.test(broker)) {
             return "it no longer has the plug-in";
         } else if (needsMqadmin(broker, halves)) {

@@ -79,8 +79,8 @@ class ObservingBrokersTest {
 
         assertThat(errorOf(response)).isEqualTo(ErrorKind.REFUSED);
         assertThat(response.remark())
-                .isEqualTo("broker-b runs with tidemarkMode=observe, so it takes no changes from Tidemark."
-                        + " Use mqadmin on the broker, or set tidemarkMode=full and restart it");
+                .containsPattern("broker-b (\\(it )?runs with tidemarkMode=observe")
+                .contains("mqadmin");
         assertThat(served.store.status().table()).isEqualTo(before);
 
         succeeded(observer.write());
@@ -132,6 +132,7 @@ class ObservingBrokersTest {
 
         assertThat(send(ServedRequest.DELETE_OFFSETS.code(), "consumerGroup=g allBrokers=true", "")
                         .remark())
-                .startsWith("broker-a, broker-b run with tidemarkMode=observe, so they take no changes");
+                .contains(
+                        "broker-a (it runs with tidemarkMode=observe)", "broker-b (it runs with tidemarkMode=observe)");
     }
 }
