@@ -71,7 +71,8 @@ class QueueReportBodyTest {
 
     @Test
     void skipsDetailsAppendedByALaterVersion() {
-        assertThat(QueueReportBody.decode(bytes("0100 02 13 4000 00000000000000 000000 00 0000 0000 ffff 00 0174 00 00"))
+        assertThat(QueueReportBody.decode(
+                                bytes("0100 02 13 4000 00000000000000 000000 00 0000 0000 ffff 00 0174 00 00"))
                         .topics())
                 .containsOnlyKeys("t");
     }
