@@ -7,9 +7,11 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,6 +38,8 @@ final class Group implements AutoCloseable {
 
     /** Where the group must continue. Its real offset may be lower by messages that its filter drops. */
     private final SortedMap<Queue, Integer> next = new TreeMap<>();
+
+    private final Set<Queue> moved = new HashSet<>();
 
     /** The number of deliveries of each body. */
     private final Map<String, Integer> expected = new HashMap<>();
@@ -89,6 +93,12 @@ final class Group implements AutoCloseable {
 
     void move(Map<Queue, Integer> targets) {
         next.putAll(targets);
+        moved.addAll(targets.keySet());
+    }
+
+    /** Whether an earlier reset may still wait in this queue. The oracle does not know when a consumer has followed it. */
+    boolean wasMoved(Queue queue) {
+        return moved.contains(queue);
     }
 
     /** Expects all messages that the running group has yet to read. A failed one is retried once. */

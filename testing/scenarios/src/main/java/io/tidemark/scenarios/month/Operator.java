@@ -164,9 +164,8 @@ final class Operator {
         int offset = otherOffset(queue);
         String line = "%s,%s,%s,%d,".formatted(FIRST, queue.topic(), group.name, queue.id());
         Files.writeString(file, Files.readString(file).replaceFirst("(?m)^" + line + "\\d+", line + offset));
-        turn.expect(
-                turn.command("offsets import --allow-backwards " + file, turn.isPossible(turn.scope("", FIRST))),
-                Map.of(queue, offset));
+        String command = "offsets import --allow-backwards " + (group.wasMoved(queue) ? "--reset " : "") + file;
+        turn.expect(turn.command(command, turn.isPossible(turn.scope("", FIRST))), Map.of(queue, offset));
     }
 
     /** The spreadsheet has saved the edit elsewhere. The operator then restores the export on purpose, after a wrong reset. */

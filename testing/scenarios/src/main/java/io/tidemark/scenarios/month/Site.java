@@ -133,13 +133,21 @@ final class Site {
         }
     }
 
+    private static Sent.Fate rarelyFailing(Random random, int index) {
+        Sent.Fate failing = index % 2 == 0 ? Sent.Fate.FLAKY : Sent.Fate.POISON;
+        return random.nextInt(40) == 0 ? failing : Sent.Fate.PLAIN;
+    }
+
     /** Sends a day's messages. The first queues get most, and each queue gets a flaky and a poison message on the first day. */
     void send(Random random) throws IOException {
         for (Map.Entry<Queue, List<Sent>> queue : queues.entrySet()) {
             boolean isFirstDay = queue.getValue().isEmpty();
             int count = 3 + random.nextInt(3) + (queue.getKey().id() == 0 ? 6 : 0);
             for (int i = 0; i < count; i++) {
-                Sent.Fate fate = Sent.Fate.values()[isFirstDay ? i % 3 : random.nextInt(40) == 0 ? 1 + i % 2 : 0];
+                Sent.Fate fate = isFirstDay
+                        ? List.of(Sent.Fate.PLAIN, Sent.Fate.FLAKY, Sent.Fate.POISON)
+                                .get(i % 3)
+                        : rarelyFailing(random, i);
                 String tag = isFirstDay && i == 1
                         ? "rare"
                         : isFirstDay && i < 5 ? "red" : random.nextInt(12) == 0 ? "rare" : i % 2 == 0 ? "red" : "blue";
