@@ -47,7 +47,7 @@ public final class CatalogReport {
         facts.varint(queues);
     }
 
-    /** @param oldestMillis when the message at {@code oldest} was stored, or -1 */
+    /** Adds a queue, whose message at {@code oldest} was stored at {@code oldestMillis}, or at an unknown time if that is -1. */
     public void queue(int queueId, long end, long oldest, long oldestMillis) {
         facts.varint(queueId).varint(end).varint(oldest).varint(oldestMillis + 1);
     }

@@ -1,5 +1,7 @@
 package io.tidemark.server.guard;
 
+import static java.util.Objects.requireNonNull;
+
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.history.EventFilter;
 import io.tidemark.history.HistoryPage;
@@ -91,7 +93,7 @@ final class PastReader {
                     .forEach(change -> replayed.add(Undone.hash(change.key())));
         };
         Runnable finish = () -> {
-            Undone head = first.get();
+            Undone head = requireNonNull(first.get());
             Undone undone = new Undone(
                     head.revision(),
                     head.timeMillis(),

@@ -64,7 +64,8 @@ class CsvPositionsFuzzTest {
 
     private static @Nullable PositionFile read(Path file) throws IOException {
         try {
-            return new CsvPositions(new DefaultBroker("broker-a"), "", false, HeapBudget.ofJvm()).read(file);
+            return new CsvPositions(new DefaultBroker("broker-a"), "", false, HeapBudget.ofJvm())
+                    .read(new io.tidemark.cli.file.InputFile(file, false));
         } catch (UnusableFileException | SnapshotFormatException e) {
             return null;
         }
