@@ -58,7 +58,9 @@ public record OrdinaryMonth(Distribution release, long seed, int days, List<Chan
     public void run(Stage stage) throws Exception {
         Report report = stage.report();
         Random random = new Random(new SplittableRandom(seed).nextLong());
-        Site.Second second = Site.Second.values()[Math.floorMod(seed, Site.Second.values().length)];
+        List<Site.Second> seconds =
+                List.of(Site.Second.PROTECTED, Site.Second.OBSERVING, Site.Second.STOCK, Site.Second.FORGOTTEN);
+        Site.Second second = seconds.get(Math.floorMod(seed, seconds.size()));
         report.note(
                 "the second broker is %s; to repeat: scripts/dev/scenarios month --rocketmq %s --seed %d --days %d%s"
                         .formatted(
