@@ -145,7 +145,7 @@ public final class Resets {
 
     /**
      * Restores the offsets from before a set, reset, import, delete, clone or undo, also of positions that have moved since. An undo of over
-     * about 60,000 positions takes several batches. If one fails, call this method again.
+     * about 60,000 positions takes several batches. If one fails, finish it with {@code tidemark undo --skip-invalid}.
      *
      * @throws IllegalStateException if the revision is no such change, the history lacks a part of it, or nothing is left to restore. Nothing is changed
      * @throws RefusedException if the nodes reject the undo, for example of a replay that the group has read
@@ -178,7 +178,7 @@ public final class Resets {
 
     /**
      * Waits until the brokers have reported what has become of a change, or until the timeout. A group without running consumers keeps the state
-     * {@code WAITING}, and does not prolong the wait. Brokers report every 5 s.
+     * {@code WAITING}, and prolongs the wait only until its brokers have the change. Brokers report every 5 s.
      *
      * @return the last outcome of each position that the change has set
      */
@@ -192,14 +192,25 @@ public final class Resets {
             for (Map.Entry<String, List<PlannedMove>> group : groups.entrySet()) {
                 outcomes.put(group.getKey(), read(group.getKey(), group.getValue(), change));
             }
-            groups.keySet()
-                    .removeIf(group ->
-                            outcomes.getOrDefault(group, List.of()).stream().noneMatch(ResetOutcome::isOpen));
+            if (!groups.isEmpty() && hasReachedBrokers(change)) {
+                groups.keySet()
+                        .removeIf(group ->
+                                outcomes.getOrDefault(group, List.of()).stream().noneMatch(ResetOutcome::isOpen));
+            }
             if (groups.isEmpty() || Duration.ofNanos(System.nanoTime() - began).compareTo(timeout) >= 0) {
                 return outcomes.values().stream().flatMap(List::stream).toList();
             }
             Thread.sleep(PAUSE.toMillis());
         }
+    }
+
+    /** Until a broker has a change, that change would overrule a later one that an admin tool makes at the broker. */
+    private boolean hasReachedBrokers(Change change) throws TidemarkException {
+        return client.listBrokers().brokers().stream()
+                .filter(status -> status.attached() && status.unseenChanges() > 0)
+                .map(status -> status.defaultBroker() ? "" : status.name())
+                .noneMatch(name -> change.moves().stream()
+                        .anyMatch(move -> RowKey.isOfBroker(move.key().row(), name)));
     }
 
     private List<ResetOutcome> read(String group, List<PlannedMove> moves, Change change) throws TidemarkException {
