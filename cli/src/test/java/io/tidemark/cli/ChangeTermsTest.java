@@ -103,4 +103,11 @@ class ChangeTermsTest {
 
         assertThat(checked()).isEqualTo(ChangeTerms.NONE.risking().asOf(7_000));
     }
+
+    @Test
+    void theCheckOfACloneNamesItsSource() {
+        node.run("groups clone billing canary");
+
+        assertThat(node.fields(RequestCode.CHECK_CHANGE).get(0).get("srcGroup")).isEqualTo("billing");
+    }
 }

@@ -100,6 +100,11 @@ public final class Operation {
         return new Operation(calls, admission, undoOf(revision));
     }
 
+    /** Returns this operation for the {@link #check} of a group's clone. */
+    public Operation cloning(String sourceGroup) {
+        return with(author.terms().copying(sourceGroup));
+    }
+
     private Operation with(ChangeTerms terms) {
         return new Operation(calls, admission, new AuthorHeader(author.reason(), id(), false, author.undoes(), terms));
     }

@@ -115,7 +115,10 @@ final class GroupsCloneCommand implements Callable<Integer> {
             ChangePlan replaced = plan.isEmpty() ? plan : ChangePlan.ofEvery(copied);
             Operation operation = operations.start(client).onItsBrokers();
             AffectedBrokers brokers = AffectedBrokers.read(
-                    client, ofSource.toCheck(operation, broker.isPresent()), AffectedBrokers.Change.CLONE, replaced);
+                    client,
+                    ofSource.toCheck(operation.cloning(source), broker.isPresent()),
+                    AffectedBrokers.Change.CLONE,
+                    replaced);
             brokers.report(terminal, operations.explanations(terminal));
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
             if (plans.approves(terminal, plan, brokers)) {

@@ -9,11 +9,13 @@ import java.util.stream.Stream;
  * @param queueIfAbsent whether the change may wait for a broker that is not attached
  * @param riskSkipsOrRepeats whether the change may move a group whose connected consumers cannot follow it exactly
  * @param asOfMillis when the new offsets were the group's, in milliseconds since the epoch; 0 if they are not from the past
+ * @param sourceGroup the group that a clone copies, or ""
  */
-public record ChangeTerms(boolean queueIfAbsent, boolean riskSkipsOrRepeats, Reach reach, long asOfMillis) {
+public record ChangeTerms(
+        boolean queueIfAbsent, boolean riskSkipsOrRepeats, Reach reach, long asOfMillis, String sourceGroup) {
 
     /** The terms of a request that has none of the fields. */
-    public static final ChangeTerms NONE = new ChangeTerms(false, false, Reach.UNSTATED, 0);
+    public static final ChangeTerms NONE = new ChangeTerms(false, false, Reach.UNSTATED, 0, "");
 
     /** The brokers that a change must reach, or else none. */
     public enum Reach {
@@ -47,29 +49,35 @@ public record ChangeTerms(boolean queueIfAbsent, boolean riskSkipsOrRepeats, Rea
                         .findFirst()
                         .orElseThrow(
                                 () -> InvalidFieldException.bad(FieldName.REACH, reach, "positions, topics or groups")),
-                fields.nonNegativeOr(FieldName.OFFSETS_AS_OF, 0));
+                fields.nonNegativeOr(FieldName.OFFSETS_AS_OF, 0),
+                fields.getOr(FieldName.SOURCE_GROUP, ""));
     }
 
     public ChangeTerms queued() {
-        return new ChangeTerms(true, riskSkipsOrRepeats, reach, asOfMillis);
+        return new ChangeTerms(true, riskSkipsOrRepeats, reach, asOfMillis, sourceGroup);
     }
 
     public ChangeTerms risking() {
-        return new ChangeTerms(queueIfAbsent, true, reach, asOfMillis);
+        return new ChangeTerms(queueIfAbsent, true, reach, asOfMillis, sourceGroup);
     }
 
     public ChangeTerms reaching(Reach brokers) {
-        return new ChangeTerms(queueIfAbsent, riskSkipsOrRepeats, brokers, asOfMillis);
+        return new ChangeTerms(queueIfAbsent, riskSkipsOrRepeats, brokers, asOfMillis, sourceGroup);
     }
 
     public ChangeTerms asOf(long millis) {
-        return new ChangeTerms(queueIfAbsent, riskSkipsOrRepeats, reach, millis);
+        return new ChangeTerms(queueIfAbsent, riskSkipsOrRepeats, reach, millis, sourceGroup);
+    }
+
+    public ChangeTerms copying(String group) {
+        return new ChangeTerms(queueIfAbsent, riskSkipsOrRepeats, reach, asOfMillis, group);
     }
 
     ExtFields.Builder addTo(ExtFields.Builder fields) {
         return fields.addUnlessEmpty(FieldName.QUEUE_IF_ABSENT, queueIfAbsent ? "true" : "")
                 .addUnlessEmpty(FieldName.RISK_SKIPS_OR_REPEATS, riskSkipsOrRepeats ? "true" : "")
                 .addUnlessEmpty(FieldName.REACH, reach.token())
-                .addUnless(FieldName.OFFSETS_AS_OF, asOfMillis, 0);
+                .addUnless(FieldName.OFFSETS_AS_OF, asOfMillis, 0)
+                .addUnlessEmpty(FieldName.SOURCE_GROUP, sourceGroup);
     }
 }

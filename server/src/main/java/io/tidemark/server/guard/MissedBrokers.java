@@ -29,7 +29,7 @@ final class MissedBrokers {
     /** The brokers of the targets, by {@code topic@group}. */
     private final Map<String, Set<String>> listed = new TreeMap<>();
 
-    /** The same by group, if the change is of all topics of its groups. */
+    /** The same by group, if the change is of all topics of its groups. A clone is of its source's topics. */
     private final Map<String, Set<String>> listedByGroup = new TreeMap<>();
 
     MissedBrokers(OperatorChange change, Past past, Site site) {
@@ -48,8 +48,9 @@ final class MissedBrokers {
                         .add(target.broker());
             }
             if (change.terms().reach() == Reach.GROUPS) {
+                String source = change.terms().sourceGroup();
                 listedByGroup
-                        .computeIfAbsent(target.group(), first -> new TreeSet<>())
+                        .computeIfAbsent(source.isEmpty() ? target.group() : source, first -> new TreeSet<>())
                         .add(target.broker());
             }
         }
@@ -126,7 +127,7 @@ final class MissedBrokers {
         for (Map.Entry<String, Set<String>> group : listedByGroup.entrySet()) {
             Map<String, String> masters =
                     route(group.getValue(), RETRY_PREFIX + group.getKey()).orElse(Map.of());
-            // A clone leaves the other topics of its destination alone.
+            // A clone lists every broker on which its source has offsets.
             Set<String> withOffsets = change.kind() == ChangeKind.CLONE ? Set.of() : table.brokersOf(group.getKey());
             Set<String> missed = new TreeSet<>(masters.keySet());
             missed.removeIf(site.claimed::containsKey);
@@ -138,12 +139,16 @@ final class MissedBrokers {
                                 ? " has offsets there too."
                                 : " has a retry topic there, so it may read other topics there.");
                 return objection(
-                        new Halves(group.getValue(), missed, withOffsets, masters, "TOPIC", group.getKey()),
+                        new Halves(group.getValue(), missed, withOffsets, masters, "TOPIC", changed(group.getKey())),
                         subject,
                         false);
             }
         }
         return Optional.empty();
+    }
+
+    private String changed(String group) {
+        return change.kind() == ChangeKind.CLONE ? change.targets().get(0).group() : group;
     }
 
     private boolean isForgotten(String broker) {
@@ -242,6 +247,7 @@ final class MissedBrokers {
                 ? "to delete the whole group on " + site.names.told(broker) + ", run: mqadmin deleteSubGroup" + options
                         + " -r true"
                 : "for each queue of " + site.names.told(broker) + ", run: mqadmin resetOffsetByTime" + options + " -t "
-                        + ShellWord.quoted(halves.topic()) + " -q QUEUE -s TIME";
+                        + ShellWord.quoted(halves.topic()) + " -q QUEUE -s "
+                        + (change.kind() == ChangeKind.RESET ? "TIME (or -s now -o OFFSET)" : "now -o OFFSET");
     }
 }

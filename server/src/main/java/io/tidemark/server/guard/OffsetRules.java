@@ -19,7 +19,8 @@ record OffsetRules(OperatorChange change, Past past, Site site) {
         return ofDeletedTopic(target)
                 .or(() -> olderThanItsMessages(target))
                 .or(() -> beyondTheEnd(target, table))
-                .or(() -> afterReadReplay(target, table));
+                .or(() -> afterReadReplay(target, table))
+                .or(() -> repeatedUndo(target, table));
     }
 
     /** Whether only the present facts of a target's topic can show that its offset is right. */
@@ -88,6 +89,18 @@ record OffsetRules(OperatorChange change, Past past, Site site) {
                                 + " is over: it began at offset "
                                 + target.offset() + " of " + queue(target) + ", and the group is now at " + committed
                                 + ". An undo cannot take back the repeats, and would cause more. Leave the group as it is");
+    }
+
+    private Optional<Supplier<String>> repeatedUndo(Target target, TableFacts table) {
+        long revision = past.undone().revision();
+        long committed = table.committed(target.key());
+        return target.removes()
+                        || committed <= target.offset()
+                        || past.lastUndone().getOrDefault(target.key(), -1L) != revision
+                ? Optional.empty()
+                : Optional.of(() -> "revision " + revision + " has already been undone, and group " + target.group()
+                        + " has read on from offset " + target.offset() + " to " + committed + " of " + queue(target)
+                        + ". To repeat those messages on purpose, reset the group with --as-of " + (revision - 1));
     }
 
     private String queue(Target target) {

@@ -10,10 +10,11 @@ import java.util.Map;
  * What the history knows about the offsets that a change would bring back.
  *
  * @param deletions when each topic was deleted after the time of those offsets, by the names of its broker and itself
+ * @param lastUndone the revision that each position's latest undo has reverted, for the newest undos
  */
-record Past(Undone undone, Map<List<String>, Long> deletions) {
+record Past(Undone undone, Map<List<String>, Long> deletions, Map<PositionKey, Long> lastUndone) {
 
-    static final Past NONE = new Past(Undone.NONE, Map.of());
+    static final Past NONE = new Past(Undone.NONE, Map.of(), Map.of());
 
     /**
      * The change that an undo reverts.

@@ -2,6 +2,7 @@ package io.tidemark.server.guard;
 
 import static java.util.Objects.requireNonNull;
 
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.history.EventFilter;
 import io.tidemark.history.HistoryPage;
@@ -54,10 +55,33 @@ final class PastReader {
                             (cursor, page) ->
                                     store.history().events(rewinds, cursor, OffsetHistory.PAGE_POSITIONS_MAX, page),
                             event -> addDeletions(event, undone, deletions),
-                            () -> result.accept(new Past(undone, deletions)),
-                            exchange)
+                            () -> readUndos(
+                                    undone, exchange, undos -> result.accept(new Past(undone, deletions, undos))),
+                            exchange,
+                            /* readsAll= */ true)
                     .start();
         });
+    }
+
+    /** One page is enough to find a repeated undo, and spares each batch of a large one the reading of all earlier batches. */
+    private void readUndos(Undone undone, RequestExchange exchange, Consumer<Map<PositionKey, Long>> result) {
+        Map<PositionKey, Long> lastUndone = new HashMap<>();
+        if (undone.revision() == 0) {
+            result.accept(lastUndone);
+            return;
+        }
+        HistoryRange undos = new HistoryRange(OffsetHistory.ALL_GROUPS, "", undone.timeMillis(), Long.MAX_VALUE)
+                .with(new EventFilter("", ChangeKind.UNDO, false, EventFilter.Scope.ALL));
+        new Pages(
+                        (cursor, page) -> store.history().events(undos, cursor, OffsetHistory.PAGE_POSITIONS_MAX, page),
+                        newestFirst -> newestFirst
+                                .changes()
+                                .forEach(change -> lastUndone.putIfAbsent(
+                                        change.key(), newestFirst.author().undoes())),
+                        () -> result.accept(lastUndone),
+                        exchange,
+                        /* readsAll= */ false)
+                .start();
     }
 
     /** A topic's deletion is the only rewind with a reason. Another rewind may share its entry with any removal. */
@@ -107,7 +131,8 @@ final class PastReader {
                                 store.history().operation(revision, cursor, OffsetHistory.PAGE_POSITIONS_MAX, page),
                         reader,
                         finish,
-                        exchange)
+                        exchange,
+                        /* readsAll= */ true)
                 .start();
     }
 
@@ -116,7 +141,8 @@ final class PastReader {
             BiConsumer<String, ReadListener<HistoryPage<RecordedEvent>>> read,
             Consumer<RecordedEvent> reader,
             Runnable finish,
-            RequestExchange exchange)
+            RequestExchange exchange,
+            boolean readsAll)
             implements ReadListener<HistoryPage<RecordedEvent>> {
 
         void start() {
@@ -126,7 +152,7 @@ final class PastReader {
         @Override
         public void completed(long revision, HistoryPage<RecordedEvent> page) {
             page.items().forEach(reader);
-            if (page.next().isEmpty()) {
+            if (page.next().isEmpty() || !readsAll) {
                 finish.run();
             } else {
                 read.accept(page.next(), this);

@@ -133,12 +133,15 @@ class WholeChangeTest {
     }
 
     private void history(long revision, long millis, ChangeKind kind, String subject, long before, long after) {
+        history(revision, millis, new Author(kind, "", "", "a reason", 0, 0), subject, before, after);
+    }
+
+    private void history(long revision, long millis, Author author, String subject, long before, long after) {
         List<RecordedEvent.Change> changes = Stream.of(0, 1)
                 .map(queue -> new RecordedEvent.Change(PositionKey.of("broker-b", "t", "g", queue), before, after))
                 .toList();
         ((ScriptedHistory) served.store.history())
-                .events.add(new RecordedEvent(
-                        revision, millis, new Author(kind, "", "", "a reason", 0, 0), subject, 2, false, changes));
+                .events.add(0, new RecordedEvent(revision, millis, author, subject, 2, false, changes));
     }
 
     @ParameterizedTest
@@ -263,6 +266,32 @@ class WholeChangeTest {
     }
 
     @Test
+    void anUndoIsNotRepeatedOnceTheGroupHasReadOn() throws Exception {
+        history(3, 2_000, ChangeKind.RESET, "", 100, 300);
+        history(4, 3_000, new Author(ChangeKind.UNDO, "", "", "", 0, 3), "", 300, 100);
+
+        assertThat(invalid("change=undo undoes=3", "broker-b/t/g/0=100 broker-b/t/g/1=100"))
+                .containsExactly(0);
+        assertThat(rejection("RESTORE_OFFSETS", "undoes=3", "broker-b/t/g/0=100"))
+                .contains("--as-of 2");
+
+        history(5, 4_000, new Author(ChangeKind.UNDO, "", "", "", 0, 4), "", 100, 300);
+        succeeded(send("RESTORE_OFFSETS", "undoes=3", "broker-b/t/g/0=100"));
+    }
+
+    @Test
+    void aCloneOfAllTopicsIncludesThoseThatItsSourceReadsOnAStockBroker() throws Exception {
+        alsoOn("broker-x", "%RETRY%g");
+
+        assertThat(rejection("CLONE_GROUP", "srcGroup=g destGroup=h allBrokers=true", ""))
+                .contains("broker-x", "-g h", "-o OFFSET");
+        assertThat(succeeded(send("CHECK_CHANGE", "change=clone reach=groups srcGroup=g", "broker-b/t/h/0=600"))
+                        .extFields()
+                        .get(FieldName.OBJECTION))
+                .contains("broker-x");
+    }
+
+    @Test
     void offsetsFromBeforeTheirTopicsDeletionAreRejected() throws Exception {
         history(3, 2_000, ChangeKind.DELETE, "", 50, -1);
         history(4, 3_000, ChangeKind.REWIND, RecordedEvent.subjectOf("broker-b"), 70, -1);
@@ -274,7 +303,9 @@ class WholeChangeTest {
         assertThat(((ScriptedHistory) served.store.history()).reads)
                 .map(read -> read.get(0))
                 .filteredOn(HistoryRange.class::isInstance)
-                .map(range -> ((HistoryRange) range).sinceMillis())
+                .map(HistoryRange.class::cast)
+                .filteredOn(range -> range.filter().kind() == ChangeKind.REWIND)
+                .map(HistoryRange::sinceMillis)
                 .containsExactly(2_000L, 2_500L);
     }
 
