@@ -233,4 +233,33 @@ class ResetPickupTest {
         assertThat(node.offset("broker-b", "orders", "billing", 0)).isZero();
         assertThat(node.offset("broker-b", "orders", "billing", 1)).isZero();
     }
+
+    /** A reset with mqadmin that reaches the broker before this one would be overruled by it. */
+    @Test
+    void returnsOnlyOnceTheBrokerHasTheChangeOfAStoppedGroup() {
+        reports(read -> {
+            long unseen = read == 1 || read == 2 ? 1 : 0;
+            node.lists(new Broker("broker-b", false, true, "10.0.0.7:10911", 1, false, 41, 0, 0, unseen));
+            return queue("waiting", "held", true, "consumers", 0);
+        });
+
+        run(RESET);
+
+        assertThat(readsAfterChange).hasValueGreaterThanOrEqualTo(3);
+    }
+
+    @Test
+    void aDeleteSaysThatRunningConsumersCommitAgain() {
+        reports(read -> queue(""));
+
+        assertThat(run("groups delete billing")).contains("commits its offsets again");
+    }
+
+    @Test
+    void aMistypedTopicIsNotTakenForOneOfTheDefaultBroker() {
+        CommandRun result = node.run("offsets set -g billing -t Orders -q 0 --offset 1");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.err()).contains("Did you mean orders?");
+    }
 }

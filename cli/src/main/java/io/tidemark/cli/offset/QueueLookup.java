@@ -207,7 +207,8 @@ final class QueueLookup {
         }
         String problem = broker.isPresent()
                 ? broker.get().name() + " is detached. Start its master, and check with 'tidemark brokers list'."
-                : (name.isEmpty() ? "the default broker" : name) + " does not use the broker plug-in. "
+                : (name.isEmpty() ? "the default broker" : name)
+                        + " does not use the broker plug-in. Reset its queues with 'mqadmin resetOffsetByTime', or give it the plug-in. "
                         + SiteReport.BEGIN + " A reset then needs the full mode.";
         String forgettable = broker.map(BrokerStatus::name).orElse(name);
         if (!forgettable.isEmpty()) {
@@ -218,7 +219,7 @@ final class QueueLookup {
                 target.option() + " needs an attached broker, because only a broker knows its queues, but " + problem);
         throw new CommandFailedException(
                 ExitCode.FAILED,
-                "Nothing was changed. --as-of and --to-offset need no broker, and --broker NAME limits the reset to one broker.");
+                "Nothing was changed. --broker NAME limits the reset to one broker. For consumers that commit directly to Tidemark, use --as-of or --to-offset.");
     }
 
     private static ServerAddress address(BrokerStatus broker) throws CommandFailedException {

@@ -1,5 +1,6 @@
 package io.tidemark.cli.offset;
 
+import io.tidemark.advice.spelling.NearestName;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -118,7 +119,18 @@ final class ShadowCheck {
                 .findFirst()
                 .filter(scope -> !brokersOf(scope).contains(""))
                 .map(scope -> scope + " exists on " + String.join(", ", brokersOf(scope))
-                        + ", but not on the default broker");
+                        + ", but not on the default broker" + (scope.topic().isEmpty() ? nearTopic(created) : ""));
+    }
+
+    private String nearTopic(PositionKey created) {
+        String topic = RowKey.topic(created.row());
+        List<String> topics = brokers.keySet().stream()
+                .filter(scope -> scope.group().equals(RowKey.group(created.row())))
+                .flatMap(scope -> scope.topic().stream())
+                .toList();
+        return NearestName.likely(topic, topics)
+                .map(meant -> " (it has no position in " + topic + ". Did you mean " + meant + "?)")
+                .orElse("");
     }
 
     private Set<String> brokersOf(Scope scope) {
@@ -129,9 +141,9 @@ final class ShadowCheck {
             throws TidemarkException, CommandFailedException {
         return new CommandFailedException(
                 ExitCode.FAILED,
-                problem + ". Nothing was changed. Name the broker with --broker; to create the position on the"
-                        + " default broker, use --broker "
+                problem + ". Nothing was changed. Name the broker with --broker. For consumers that commit directly"
+                        + " to the default broker in Tidemark, use --broker "
                         + servers.defaultBroker().name()
-                        + ". If any broker has the broker plug-in, also add --queue-if-absent.");
+                        + ", and add --queue-if-absent if any broker has the broker plug-in.");
     }
 }

@@ -120,7 +120,7 @@ public final class AffectedBrokers {
         if (!objection().isEmpty()) {
             return;
         }
-        report(explanations, "Attached", BrokerStatus::attached, change.effect);
+        report(change == Change.DELETE ? terminal : explanations, "Attached", BrokerStatus::attached, change.effect);
         report(
                 terminal,
                 "Detached",
