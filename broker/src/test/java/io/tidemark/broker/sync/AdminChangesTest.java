@@ -234,6 +234,7 @@ class AdminChangesTest extends TermFixture {
     void eachDroppedChangeIsNamed() {
         Running master = observer();
         for (List<String> rows : List.of(List.of(ROW, "orders@audit"), List.of("orders@later"))) {
+            tidemark.watchDelayed = true;
             rows.forEach(row -> tidemark.reset(row, 0, 50));
             master.receiveChanges();
             master.run(2);
