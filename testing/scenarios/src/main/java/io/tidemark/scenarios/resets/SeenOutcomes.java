@@ -4,6 +4,7 @@ import io.tidemark.scenarios.clients.CountingConsumer;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.traffic.Traffic;
+import java.time.Duration;
 import java.util.List;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
@@ -81,6 +82,9 @@ record SeenOutcomes(Distribution release) implements ResetScenario {
                     (messages, context) -> ConsumeOrderlyStatus.SUSPEND_CURRENT_QUEUE_A_MOMENT);
             orders.startWithFullCache(consumer, 1);
             orders.reset(END);
+            new Operator(orders).checkDescription("still commits its old offset, 20");
+            // The advice to restart waits until the queue has stood still for a minute.
+            Thread.sleep(Duration.ofMinutes(1).toMillis());
             new Operator(orders)
                     .checkDescription("or keeps failing one, restart the consumer, which then starts from offset 100");
         }
