@@ -11,6 +11,7 @@ import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.Tidemark;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +19,8 @@ import java.util.Map;
 
 /**
  * Runs the commands of the README and of {@code docs/using}, in their order, and requires each to succeed and each reset
- * to move the broker's positions. Only the example revision and the example times are replaced.
+ * to move the broker's positions. Only the example revision and the example times are replaced, and the steps between
+ * the commands are taken: groups are created, an export is edited, and a broker's file gets its {@code --broker}.
  */
 record ManualCommands(Stage stage, Broker broker) {
     static final String TOPIC = "orders";
@@ -33,8 +35,9 @@ record ManualCommands(Stage stage, Broker broker) {
 
     /** Requires a topic with one queue of more than 1,100 messages. */
     void check() throws IOException, InterruptedException, TidemarkException {
-        broker.admin().createGroup(GROUP);
-        broker.admin().createGroup("test-abandoned");
+        for (String group : List.of(GROUP, "search", "billing-canary", "test-abandoned")) {
+            broker.admin().createGroup(group);
+        }
         broker.admin().commit(TOPIC, "test-abandoned", 0, 0);
         OperatorTools tools = new OperatorTools(stage);
         // The pages describe a running site. For its first 15 s, a lone broker has the verdict UNKNOWN.
@@ -52,7 +55,8 @@ record ManualCommands(Stage stage, Broker broker) {
             for (String command : page.commands()) {
                 String line = command.replaceAll(EXAMPLE_REVISION, Long.toString(revision))
                         .replaceAll(EXAMPLE_TIME, time)
-                        .replace(EXAMPLE_IDLE, "--idle 1s");
+                        .replace(EXAMPLE_IDLE, "--idle 1s")
+                        .replace("import " + BROKER_FILE, "import --broker " + broker.name() + " " + BROKER_FILE);
                 stage.report().check(page.name() + ": " + command, () -> {
                     OperatorTools.Output output = tools.shell(line, 0);
                     if (line.startsWith("tidemark offsets reset")) {
@@ -66,6 +70,10 @@ record ManualCommands(Stage stage, Broker broker) {
                 // A page's examples are independent, so the later ones need what this one has deleted.
                 if (line.startsWith("tidemark bookmarks delete")) {
                     tools.shell(page.command("bookmarks create"), 0);
+                } else if (line.startsWith("tidemark offsets export offsets.csv")) {
+                    Path export = stage.directory().resolve("offsets.csv");
+                    Files.writeString(
+                            export, Files.readString(export).replace(",test-abandoned,0,0,", ",test-abandoned,0,1,"));
                 } else if (line.contains(" delete ")) {
                     prepare();
                 }

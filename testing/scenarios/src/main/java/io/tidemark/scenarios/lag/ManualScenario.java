@@ -129,18 +129,23 @@ public record ManualScenario(String name, Distribution release, int javaMajor) i
                 "the broker is attached",
                 () -> stage.tidemark().client().listBrokers().brokers().stream().anyMatch(BrokerStatus::attached),
                 false);
-        String before = tools.tidemark("offsets", "export", "-");
+        String before = positions(tools);
 
         String forget =
                 printedCommand(tools.shell("tidemark offsets reset -g shipping -t parcels -b broker-a --to-latest", 1));
         String undo = printedCommand(tools.shell(forget + " --execute", 0));
-        requireEqual("has positions", tools.tidemark("offsets", "export", "-").contains(broker.name()), false);
+        requireEqual("has positions", positions(tools).contains(broker.name()), false);
         tools.shell(undo + " --execute", 0);
-        requireEqual("the positions", tools.tidemark("offsets", "export", "-"), before);
+        requireEqual("the positions", positions(tools), before);
 
         tools.shell(forget + " --execute", 0);
         broker.start();
         requireEqual("the returning broker's offsets", broker.admin().offsets("parcels", "returning"), Map.of(0, 1L));
+    }
+
+    /** Leaves out the column exportCheck, which has the time of the export. */
+    private static String positions(OperatorTools tools) throws Exception {
+        return tools.tidemark("offsets", "export", "-").replaceAll("(?m),[^,\\n]*$", "");
     }
 
     /** Returns the command that a message offers for copying. */

@@ -107,9 +107,7 @@ public final class StaticTopic {
             resetOnB("time-on-b", 10, "--to-datetime", afterTen.toString());
             resetOnB("offset", 30, "--to-offset", "30");
             resetOnB("shift", 2, "--shift", "-3");
-            resetOnB("logical-offset", ON_B, "--to-offset", String.valueOf(LOGICAL_START + 30));
-            resetOnB("long-shift", ON_B, "--shift", "1000");
-            report.check("a reset of an ordinary topic stops at the queue's end too", this::resetOrdinaryTopic);
+            report.check("a reset to a logical offset is rejected", this::resetToLogicalOffset);
         }
 
         send(b, AFTER_RESETS);
@@ -155,15 +153,14 @@ public final class StaticTopic {
         });
     }
 
-    private void resetOrdinaryTopic() throws Exception {
-        String group = group("ordinary");
-        b.admin().createTopic("ordinary", 1);
-        b.admin().send("ordinary", 0, Map.of(), new byte[1]);
-        b.awaitDispatched();
-        b.admin().commit("ordinary", group, 0, 0);
-        awaitOffset(b, "ordinary", group, 0);
-        reset("ordinary", group, List.of("--to-offset", "1000", "--broker", b.name()));
-        awaitOffset(b, "ordinary", group, 1);
+    private void resetToLogicalOffset() throws Exception {
+        String group = group("logical-offset");
+        expected.put(group, 5);
+        new OperatorTools(side.stage())
+                .shell(
+                        "tidemark offsets reset -g %s -t %s -b %s --to-offset %d --execute"
+                                .formatted(group, side.topic(), b.name(), LOGICAL_START + 30),
+                        1);
     }
 
     private void returnToA() throws Exception {
