@@ -242,6 +242,8 @@ final class Site {
         for (Broker broker : all()) {
             Files.readAllLines(broker.installation().home().resolve("console.log"), ISO_8859_1).stream()
                     .filter(line -> line.strip().startsWith("at io.tidemark."))
+                    // It only passes a request on to RocketMQ, whose own exceptions a stock broker logs too.
+                    .filter(line -> !line.contains(".StockProcessor"))
                     .forEach(line -> frames.add(broker.name() + " " + line.strip()));
         }
         return frames;
