@@ -72,6 +72,9 @@ final class Application implements AutoCloseable {
         // own.
         client.setInstanceName(group);
         client.setMqClientApiTimeout(20_000);
+        // With the two threads of a small host, several requests 220 at once block the client's own calls until each
+        // times out.
+        client.setClientCallbackExecutorThreads(8);
         client.setPollNameServerInterval(2_000);
         client.setHeartbeatBrokerInterval(2_000);
         return client;

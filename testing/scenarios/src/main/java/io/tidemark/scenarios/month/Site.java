@@ -76,6 +76,10 @@ final class Site {
             broker.set("brokerClusterName", isOneCluster ? "site" : "cluster-" + broker.name());
             broker.set("messageDelayLevel", "1s 1s 1s 1s 1s 1s");
             broker.set("timerWheelEnable", true);
+            if (release != Distribution.V4_9) {
+                // Without the optimizing compiler, each flush of the timer wheel takes a quarter of a second.
+                broker.addJvmOption("-XX:TieredStopAtLevel=4");
+            }
         }
         other.launch();
         replicas = new ReplicaSet(side, replication, members);
