@@ -121,11 +121,13 @@ public final class RocketMqConsumers implements Consumers {
     @Override
     public void endLongPolls(String row, int queueId) {
         String topic = RowNames.topic(row);
-        controller.getPullRequestHoldService().notifyMessageArriving(topic, queueId, Long.MAX_VALUE);
         // No POP request waits on a retry topic, and RocketMQ 5.5 throws if it is woken without a message.
         if (Symbol.WAKE_POP.exists() && !topic.startsWith(MixAll.RETRY_GROUP_TOPIC_PREFIX)) {
             Symbol.WAKE_POP.call(controller.getPopMessageProcessor(), topic, RowNames.group(row), queueId);
         }
+        // The pulls come last, because RocketMQ throws if one of them takes the assigned reset while the call above
+        // reads it.
+        controller.getPullRequestHoldService().notifyMessageArriving(topic, queueId, Long.MAX_VALUE);
     }
 
     @Override

@@ -6,11 +6,16 @@ import io.tidemark.broker.host.LoadedBroker;
 import io.tidemark.broker.host.log.RocketMqLog;
 import io.tidemark.broker.host.release.RocketMqVersion;
 import io.tidemark.broker.sync.table.RowNames;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.longpolling.PullRequestHoldService;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.apache.rocketmq.store.DispatchRequest;
 import org.apache.rocketmq.store.MessageStore;
 import org.junit.jupiter.api.Tag;
@@ -22,13 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AssignedResetsTest {
     @Test
     void assignsAReplayOfEachKindOfTopic(@TempDir Path store) throws Exception {
-        Properties conf = new Properties();
-        conf.putAll(Map.of(
-                "brokerIP1", "127.0.0.1",
-                "namesrvAddr", "127.0.0.1:1",
-                "mappedFileSizeCommitLog", "65536",
-                "enableCompaction", "false"));
-        try (LoadedBroker broker = new LoadedBroker(store, conf)) {
+        try (LoadedBroker broker = load(store)) {
             BrokerController controller = broker.controller();
             RocketMqConsumers consumers =
                     new RocketMqConsumers(controller, new RocketMqLog(controller, RocketMqVersion.current(), 0));
@@ -43,6 +42,64 @@ class AssignedResetsTest {
                 assertThat(List.of(0, 1)).as(topic).allMatch(queueId -> consumers.isAssigned(row, queueId));
             }
         }
+    }
+
+    /** RocketMQ reads an assigned reset in two steps, and throws if a pull takes the reset between them. */
+    @Test
+    void wakesNoPullWhileRocketMqReadsTheReset(@TempDir Path store) throws Exception {
+        try (LoadedBroker broker = load(store)) {
+            BrokerController controller = broker.controller();
+            AtomicBoolean isPullAwake = new AtomicBoolean();
+            field(BrokerController.class, "pullRequestHoldService")
+                    .set(controller, new PullRequestHoldService(controller) {
+                        @Override
+                        public void notifyMessageArriving(String topic, int queueId, long maxOffset) {
+                            isPullAwake.set(true);
+                        }
+                    });
+            @SuppressWarnings("unchecked")
+            Map<String, Map<Integer, Long>> assigned = (Map<String, Map<Integer, Long>>)
+                    field(ConsumerOffsetManager.class, "resetOffsetTable").get(controller.getConsumerOffsetManager());
+            assigned.put("orders@billing", new TakenByPull(isPullAwake));
+            RocketMqConsumers consumers =
+                    new RocketMqConsumers(controller, new RocketMqLog(controller, RocketMqVersion.current(), 0));
+            consumers.assign("orders@billing", Map.of(0, 0L));
+
+            consumers.endLongPolls("orders@billing", 0);
+
+            assertThat(isPullAwake).isTrue();
+        }
+    }
+
+    /** The assigned resets of a row, each of which a woken pull takes just after it has been found. */
+    @SuppressWarnings("serial") // never serialized
+    private static final class TakenByPull extends ConcurrentHashMap<Integer, Long> {
+        private final AtomicBoolean isPullAwake;
+
+        TakenByPull(AtomicBoolean isPullAwake) {
+            this.isPullAwake = isPullAwake;
+        }
+
+        @Override
+        public boolean containsKey(Object queueId) {
+            return isPullAwake.get() ? remove(queueId) != null : super.containsKey(queueId);
+        }
+    }
+
+    private static Field field(Class<?> owner, String name) throws NoSuchFieldException {
+        Field field = owner.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
+    private static LoadedBroker load(Path store) throws Exception {
+        Properties conf = new Properties();
+        conf.putAll(Map.of(
+                "brokerIP1", "127.0.0.1",
+                "namesrvAddr", "127.0.0.1:1",
+                "mappedFileSizeCommitLog", "65536",
+                "enableCompaction", "false"));
+        return new LoadedBroker(store, conf);
     }
 
     /** RocketMQ wakes requests only for a queue that has a message to deliver. */
