@@ -66,7 +66,7 @@ final class GroupsCloneCommand implements Callable<Integer> {
     @Parameters(
             index = "1",
             paramLabel = "TO",
-            description = "The destination group. A broker with the plug-in must have it already.")
+            description = "The destination group. On a broker with the plug-in, this group must already exist.")
     private String destination = "";
 
     @Option(

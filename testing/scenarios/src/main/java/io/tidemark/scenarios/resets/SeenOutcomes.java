@@ -83,7 +83,7 @@ record SeenOutcomes(Distribution release) implements ResetScenario {
             orders.startWithFullCache(consumer, 1);
             orders.reset(END);
             new Operator(orders).checkDescription("still commits its old offset, 20");
-            // The advice to restart waits until the queue has stood still for a minute.
+            // The advice to restart comes only when the offset has not moved for a minute.
             Thread.sleep(Duration.ofMinutes(1).toMillis());
             new Operator(orders)
                     .checkDescription("or keeps failing one, restart the consumer, which then starts from offset 100");
