@@ -70,7 +70,9 @@ public final class FaultCatalog {
                 new SlowReconnect(),
                 new SickNode(SickNode.Kind.SLOW),
                 new SickNode(SickNode.Kind.HALF_REACHABLE),
-                new SickNode(SickNode.Kind.CRASHING));
+                new SickNode(SickNode.Kind.CRASHING),
+                new FollowerCatchesUp(false),
+                new FollowerCatchesUp(true));
     }
 
     /** Returns the fault with this id, such as F2, including those that run only by name. */

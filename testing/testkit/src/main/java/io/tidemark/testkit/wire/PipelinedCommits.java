@@ -10,10 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 
 /**
- * Connections that commit batches as fast as the kernel accepts them, whatever the responses are. Each has one thread that
- * sends and one that counts responses. The thread that created this object closes it.
+ * Connections that commit batches as fast as they may, whatever the responses are. Each has one thread that sends and one
+ * that counts responses. The thread that created this object closes it.
  */
 public final class PipelinedCommits implements AutoCloseable {
 
@@ -28,14 +29,20 @@ public final class PipelinedCommits implements AutoCloseable {
 
     private volatile boolean closed;
 
-    /** Starts at once, with the connections spread over these nodes. */
+    /** Starts at once, with the connections spread over these nodes. Only the kernel's buffers limit the batches in flight. */
     public PipelinedCommits(List<ClusterNode> nodes, int connections) throws IOException {
+        this(nodes, connections, Integer.MAX_VALUE);
+    }
+
+    /** As {@link #PipelinedCommits(List, int)}, with at most this many batches in flight on each connection. */
+    public PipelinedCommits(List<ClusterNode> nodes, int connections, int inFlightMax) throws IOException {
         for (int i = 0; i < connections; i++) {
             RawClient client = WireRequests.connect(nodes.get(i % nodes.size()));
             clients.add(client);
             String group = "pipelined-" + i;
-            start(() -> send(client, group));
-            start(() -> receive(client));
+            Semaphore window = new Semaphore(inFlightMax);
+            start(() -> send(client, group, window));
+            start(() -> receive(client, window));
         }
     }
 
@@ -56,13 +63,14 @@ public final class PipelinedCommits implements AutoCloseable {
         thread.start();
     }
 
-    private void send(RawClient client, String group) {
+    private void send(RawClient client, String group, Semaphore window) {
         try {
             for (long offset = 0; !closed; offset++) {
                 CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
                 for (int queue = 0; queue < POSITIONS; queue++) {
                     batch.add("", "overload", group, queue, offset);
                 }
+                window.acquireUninterruptibly();
                 client.send(RemotingFrameCodec.encode(requests.request(
                         RequestCode.COMMIT_OFFSETS, batch.build().encode())));
             }
@@ -71,10 +79,11 @@ public final class PipelinedCommits implements AutoCloseable {
         }
     }
 
-    private void receive(RawClient client) {
+    private void receive(RawClient client, Semaphore window) {
         try {
             while (!closed) {
                 int code = client.receive().code();
+                window.release();
                 synchronized (this) {
                     responses.merge(code, 1L, Long::sum);
                 }
@@ -83,6 +92,8 @@ public final class PipelinedCommits implements AutoCloseable {
             // closed, as above
         } catch (MalformedFrameException e) {
             throw new IllegalStateException("a response that is not a valid frame", e);
+        } finally {
+            window.release(); // lets the sender notice the end
         }
     }
 
