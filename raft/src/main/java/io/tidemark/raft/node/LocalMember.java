@@ -14,12 +14,15 @@ import io.tidemark.raft.cluster.Members;
 import io.tidemark.raft.identity.Membership;
 import io.tidemark.raft.read.ReadIndexListener;
 import io.tidemark.raft.rpc.PeerNodeOptions;
+import io.tidemark.raft.storage.TidemarkServiceFactory;
+import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -32,10 +35,17 @@ public final class LocalMember implements AutoCloseable {
 
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(1);
 
+    /** More than the followers that can be behind at once while a majority is not. */
+    private static final int LOG_READ_THREADS = 4;
+
+    private static final int LOG_READ_WAIT_SECONDS = 2;
+
     private final String groupId;
     private final Node node;
     private final Members members;
     private final Leadership leadership;
+
+    private final ThreadPoolExecutor logReads = Threads.pool("tidemark-log-reads", LOG_READ_THREADS);
 
     /** Whether JRaft started. Joining a node that failed to start can block forever. */
     private boolean started;
@@ -45,6 +55,7 @@ public final class LocalMember implements AutoCloseable {
         this.groupId = groupId;
         this.members = members;
         this.leadership = leadership;
+        logReads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         this.node = RaftServiceFactory.createRaftNode(groupId, members.self());
     }
 
@@ -63,6 +74,9 @@ public final class LocalMember implements AutoCloseable {
         options.getRaftOptions().setStepDownWhenVoteTimedout(false);
         try {
             started = node.init(options);
+            if (started && options.getServiceFactory() instanceof TidemarkServiceFactory storage) {
+                FollowerLog.install(node, storage::termIfOnlyOnDisk, logReads);
+            }
             if (options instanceof PeerNodeOptions peer) {
                 peer.adaptTimeouts();
             }
@@ -74,10 +88,14 @@ public final class LocalMember implements AutoCloseable {
         return started;
     }
 
-    /** JRaft keeps the pool for the life of the process, and every member of the group in this process shares it. */
+    /**
+     * Registers a pool that never rejects a task. JRaft's default pool rejects under load, and a rejected wake-up stops
+     * replication to a peer permanently (sofa-jraft #1271). JRaft keeps the pool for the life of the process, and every
+     * member of the group in this process shares it.
+     */
     private void registerClosurePool() {
         try {
-            ThreadPoolsFactory.registerThreadPool(groupId, new ClosurePool());
+            ThreadPoolsFactory.registerThreadPool(groupId, Threads.pool("tidemark-jraft-closures", 4));
         } catch (IllegalArgumentException e) {
             LOG.debug("the group's pool is already registered", e);
         }
@@ -134,6 +152,15 @@ public final class LocalMember implements AutoCloseable {
 
     @Override
     public void close() {
+        logReads.shutdown();
+        try {
+            // JRaft would report a read of the closed log as corruption.
+            if (!logReads.awaitTermination(LOG_READ_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("a read of the log has not ended within {} s", LOG_READ_WAIT_SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         node.shutdown();
         if (started) {
             try {

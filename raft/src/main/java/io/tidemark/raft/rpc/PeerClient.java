@@ -15,9 +15,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +29,7 @@ final class PeerClient extends BoltRpcClient {
 
     private final PeerConnector connector;
     private final PeerCalls calls = new PeerCalls();
-    private final Map<Endpoint, OpenAppends> appends = new ConcurrentHashMap<>();
+
     private final ElectionTimeout electionTimeout;
     private Duration connectTimeout = Duration.ZERO;
 
@@ -106,11 +104,8 @@ final class PeerClient extends BoltRpcClient {
         if (request instanceof AppendEntriesRequest append && OneProbeRpcClient.isHeartbeat(append)) {
             millis = electionTimeout.millis(2 * millis) / 2;
         }
-        Call call = request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0
-                ? new Append(endpoint, append, callback)
-                : new Call(request, callback);
         try {
-            calls.send(connection, request, call, millis);
+            calls.send(connection, request, new Call(request, callback), millis);
         } catch (com.alipay.remoting.exception.RemotingException e) {
             throw new RemotingException(e);
         }
@@ -128,10 +123,10 @@ final class PeerClient extends BoltRpcClient {
     }
 
     /** A request in flight. */
-    private class Call implements RejectionProcessableInvokeCallback {
+    private final class Call implements RejectionProcessableInvokeCallback {
         private final long sentNanos = System.nanoTime();
         private final long term;
-        final InvokeCallback callback;
+        private final InvokeCallback callback;
 
         Call(Object request, InvokeCallback callback) {
             this.term = request instanceof AppendEntriesRequest append ? append.getTerm() : 0;
@@ -143,16 +138,12 @@ final class PeerClient extends BoltRpcClient {
             if (result instanceof AppendEntriesResponse) {
                 electionTimeout.followerResponded(term, sentNanos);
             }
-            complete(result, null);
+            callback.complete(result, null);
         }
 
         @Override
         public void onException(Throwable failure) {
-            complete(null, failure);
-        }
-
-        void complete(@Nullable Object result, @Nullable Throwable failure) {
-            callback.complete(result, failure);
+            callback.complete(null, failure);
         }
 
         @Override
@@ -163,28 +154,6 @@ final class PeerClient extends BoltRpcClient {
         @Override
         public RejectedExecutionPolicy rejectedExecutionPolicy() {
             return RejectedExecutionPolicy.CALLER_HANDLE_EXCEPTION;
-        }
-    }
-
-    /** A request with entries. Its response is decoded on the event loop, and {@link OpenAppends} decides where it is handled. */
-    private final class Append extends Call {
-        private final OpenAppends open;
-
-        Append(Endpoint follower, AppendEntriesRequest request, InvokeCallback callback) {
-            super(request, callback);
-            this.open = appends.computeIfAbsent(follower, first -> new OpenAppends());
-            open.sent();
-        }
-
-        @Override
-        void complete(@Nullable Object result, @Nullable Throwable failure) {
-            boolean isSuccess = result instanceof AppendEntriesResponse response && response.getSuccess();
-            open.ended(isSuccess, callback.executor(), () -> callback.complete(result, failure));
-        }
-
-        @Override
-        public Executor getExecutor() {
-            return Runnable::run;
         }
     }
 }

@@ -13,7 +13,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
-import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -117,9 +116,9 @@ final class PeerConnector extends RpcConnectionFactory {
             try {
                 // The address carries the host's name, against which TLS checks the certificate.
                 address = names.address(peer.getIp(), failed.get(peer));
-                // All connections share the first event loop, so that one wake-up sends an entry to all followers.
+
                 ChannelFuture connecting = bootstrap
-                        .clone((EventLoop) bootstrap.config().group().iterator().next())
+                        .clone()
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(timeout.toMillis()))
                         .connect(new InetSocketAddress(address, peer.getPort()));
                 // Without a file descriptor, Netty returns a placeholder that cannot be closed.

@@ -86,6 +86,12 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
         return entry != null && entry.getId().getTerm() == term;
     }
 
+    /** As {@link VerifiedLogStorage#termIfOnlyOnDisk}. */
+    public long termIfOnlyOnDisk(long index) {
+        VerifiedLogStorage present = log;
+        return present == null ? 0 : present.termIfOnlyOnDisk(index);
+    }
+
     /** Returns the number of the log write in progress, counted from 1, or 0 if there is none. Never blocks. */
     public long logWriteInFlight() {
         VerifiedLogStorage present = log;

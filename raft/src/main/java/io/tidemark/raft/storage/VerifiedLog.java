@@ -6,6 +6,8 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import io.tidemark.raft.start.DamagedStorageException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 
@@ -20,8 +22,9 @@ final class VerifiedLog {
      *
      * @param firstIndex the first index; there may be no entry yet
      * @param last the last entry, or {@link LogEnd.Place#NONE} when there is no entry
+     * @param terms each term, by the index of its first entry in the log
      */
-    record Extent(long firstIndex, LogEnd.Place last) {
+    record Extent(long firstIndex, LogEnd.Place last, Map<Long, Long> terms) {
 
         /** Returns the last index that the log, or the snapshot before it, covers. */
         long end() {
@@ -35,6 +38,7 @@ final class VerifiedLog {
     private final LogTail tail;
     private final long firstIndex;
 
+    private final Map<Long, Long> terms = new HashMap<>();
     private LogEnd.Place last = LogEnd.Place.NONE;
 
     private VerifiedLog(RocksLog log, LogEnd.Place recorded, Consumer<ConfigurationEntry> configurations, LogTail tail)
@@ -64,7 +68,7 @@ final class VerifiedLog {
         try {
             VerifiedLog verified = new VerifiedLog(log, recorded, configurations, tail);
             log.forEachFrom(verified.firstIndex, verified::take);
-            Extent extent = new Extent(verified.firstIndex, verified.last);
+            Extent extent = new Extent(verified.firstIndex, verified.last, verified.terms);
             verified.requireReaches(extent);
             return extent;
         } catch (RocksDBException e) {
@@ -86,6 +90,9 @@ final class VerifiedLog {
         String contradiction = recorded.contradiction(expected, term);
         if (!contradiction.isEmpty()) {
             throw corruption("the entry with index=" + expected + " " + contradiction);
+        }
+        if (term != last.term()) {
+            terms.put(expected, term);
         }
         last = new LogEnd.Place(expected, term);
         if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {

@@ -70,8 +70,7 @@ final class VerifiedLogStorage implements LogStorage {
     private @Nullable LogEnd end;
     private LogTail tail = LogTail.none();
 
-    /** The last entry that was appended, unless it was removed. JRaft reads it for each request to a follower, only for its term. */
-    private volatile @Nullable LogEntry appended;
+    private final LogMemory memory = new LogMemory();
 
     private volatile long firstIndex = 1;
 
@@ -162,6 +161,7 @@ final class VerifiedLogStorage implements LogStorage {
 
     private void adopt(InspectedLog.Verified verified, LogEnd openedEnd) throws IOException {
         VerifiedLog.Extent extent = verified.extent();
+        memory.opened(extent.terms());
         firstIndex = extent.firstIndex();
         lastIndex = extent.last().index();
         if (extent.end() > 0) {
@@ -234,9 +234,9 @@ final class VerifiedLogStorage implements LogStorage {
             if (log == null || index < 1) {
                 return null;
             }
-            LogEntry last = appended;
-            if (last != null && last.getId().getIndex() == index) {
-                return last;
+            LogEntry recent = memory.entry(index);
+            if (recent != null) {
+                return recent;
             }
             byte[] kept = tail.take(index);
             byte[] bytes = kept != null ? kept : log.entry(index);
@@ -253,6 +253,11 @@ final class VerifiedLogStorage implements LogStorage {
         } finally {
             open.readLock().unlock();
         }
+    }
+
+    /** Returns the term of an entry whose read would go to the disk, and 0 for any other index. Never blocks. */
+    long termIfOnlyOnDisk(long index) {
+        return index >= firstIndex && index <= lastIndex && memory.entry(index) == null ? memory.term(index) : 0;
     }
 
     private LogEntryCorruptedException corruption(long index, String problem, @Nullable RocksDBException cause) {
@@ -312,7 +317,7 @@ final class VerifiedLogStorage implements LogStorage {
         openLog.append(first + covered, encoded);
         logged.accept(System.nanoTime() - begunNanos);
         LogEntry last = entries.get(entries.size() - 1);
-        appended = last;
+        memory.appended(first + covered, entries.subList(covered, entries.size()));
         lastIndex = last.getId().getIndex();
         openEnd.reached(new LogEnd.Place(lastIndex, last.getId().getTerm()));
     }
@@ -330,6 +335,7 @@ final class VerifiedLogStorage implements LogStorage {
             tail.logBeginsAt(firstIndexKept);
             openLog.beginAt(firstIndexKept);
             firstIndex = firstIndexKept;
+            memory.logBeginsAt(firstIndexKept);
             if (lastIndex < firstIndexKept) {
                 lastIndex = 0;
                 openEnd.reached(new LogEnd.Place(firstIndexKept - 1, 0));
@@ -360,7 +366,7 @@ final class VerifiedLogStorage implements LogStorage {
                 return;
             }
             openEnd.lowerTo(place(lastIndexKept));
-            appended = null;
+            memory.dropFrom(lastIndexKept + 1);
             tail.dropFrom(lastIndexKept + 1);
             openLog.delete(lastIndexKept + 1, lastIndex + 1, firstIndex);
             configurations.suffixDropped(lastIndexKept);
@@ -372,7 +378,7 @@ final class VerifiedLogStorage implements LogStorage {
     public boolean reset(long nextLogIndex) {
         return change("empty the log", (openLog, openEnd) -> {
             openEnd.lowerTo(new LogEnd.Place(nextLogIndex - 1, 0));
-            appended = null;
+            memory.dropFrom(1);
             tail.dropFrom(1);
             openLog.delete(1, Math.max(lastIndex, firstIndex - 1) + 1, nextLogIndex);
             configurations.suffixDropped(nextLogIndex - 1);

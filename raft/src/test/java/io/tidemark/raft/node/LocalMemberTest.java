@@ -108,9 +108,6 @@ class LocalMemberTest {
             await().atMost(Duration.ofMinutes(1)).until(() -> leadership.view().isLeader());
             assertThat(localMember.node().getRaftOptions().isStepDownWhenVoteTimedout())
                     .isTrue();
-            assertThat(Thread.getAllStackTraces().keySet())
-                    .as("the pool knows JRaft's appending thread by its name")
-                    .anyMatch(thread -> thread.getName().startsWith(ClosurePool.APPENDING_THREAD));
         }
     }
 

@@ -33,10 +33,10 @@ final class FollowerCatchesUp implements Fault {
     private static final int POSITIONS = 1_000_000;
 
     /** Each has one large batch in flight. */
-    private static final int WRITERS = 8;
+    private static final int WRITERS = 16;
 
     /** Long enough for the missed entries to leave the leader's memory. */
-    private static final Duration AWAY = Duration.ofSeconds(15);
+    private static final Duration AWAY = Duration.ofSeconds(20);
 
     /** Lets the JVMs compile the load's code, which would otherwise lengthen the control's gap. */
     private static final Duration WARM_UP = Duration.ofSeconds(5);

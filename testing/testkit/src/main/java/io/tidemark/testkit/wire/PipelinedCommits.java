@@ -20,6 +20,9 @@ public final class PipelinedCommits implements AutoCloseable {
 
     private static final int POSITIONS = 500;
 
+    /** Takes the most bytes in the log. */
+    private static final long FIRST_OFFSET = 1L << 60;
+
     private final WireRequests requests = new WireRequests();
     private final List<RawClient> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -65,7 +68,7 @@ public final class PipelinedCommits implements AutoCloseable {
 
     private void send(RawClient client, String group, Semaphore window) {
         try {
-            for (long offset = 0; !closed; offset++) {
+            for (long offset = FIRST_OFFSET; !closed; offset++) {
                 CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
                 for (int queue = 0; queue < POSITIONS; queue++) {
                     batch.add("", "overload", group, queue, offset);
