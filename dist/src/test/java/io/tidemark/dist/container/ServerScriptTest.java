@@ -44,9 +44,9 @@ class ServerScriptTest {
         "-XX:+UseParallelGC, -XX:+UseParallelGC",
         "-XX:+UseContainerSupport -XX:MaxGCPauseMillis=50, -XX:+UseG1GC"
     })
-    void aSmallContainerUsesG1UnlessAnotherCollectorIsChosen(String option, String collector) {
+    void aSmallMachineUsesG1UnlessAnotherCollectorIsChosen(String option, String collector) {
         EndedProgram server = server(
-                "TIDEMARK_HEAP=35%",
+                "TIDEMARK_HEAP=512m",
                 "TIDEMARK_JAVA_OPTS=" + option + " -XX:ActiveProcessorCount=1 -XX:+PrintCommandLineFlags -version");
 
         assertThat(server.code()).isZero();
