@@ -1,5 +1,6 @@
 package io.tidemark.cli;
 
+import java.util.function.Function;
 import static io.tidemark.cli.CommandRun.run;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,12 +9,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.protocol.EventsBody;
+import io.tidemark.core.protocol.RequestCode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -165,6 +172,42 @@ class OffsetMigrationTest {
         assertThat(command(restore + " --reset --allow-backwards").exitCode()).isZero();
         assertThat(node.offset("", "orders", "moved", 0)).isEqualTo(100);
         assertThat(node.holds("", "orders", "moved", 0)).isTrue();
+    }
+
+    @Test
+    void importOverManyHeldGroupsReadsTheHistoryOnce() throws IOException {
+        List<String> groups = IntStream.range(0, 300).mapToObj(i -> "g" + i).toList();
+        Function<Integer, String> csv = offset -> groups.stream()
+                .map(group -> ",t," + group + ",0," + offset + "\n")
+                .collect(Collectors.joining("", "broker,topic,group,queueId,offset\n", ""));
+        assertThat(command("import " + write(csv.apply(2)) + " --reset --execute").exitCode()).isZero();
+List<EventsBody.Event> newestFirst = Stream.concat(
+                        Stream.of(event(9, "RESET", "g7")), groups.stream().map(group -> event(8, "IMPORT", group)))
+                .toList();
+        node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(newestFirst, 1, true, "").encode());
+        Path file = write(csv.apply(3));
+long readsBefore = node.requests(RequestCode.READ_HISTORY);
+
+        assertThat(command("import " + file).err()).contains("holds 1 position: t@g7 queue 0");
+
+        // The other read checks that the import can be undone.
+        assertThat(node.requests(RequestCode.READ_HISTORY) - readsBefore).isEqualTo(2);
+    }
+
+    private static EventsBody.Event event(long revision, String kind, String group) {
+        return new EventsBody.Event(
+                revision,
+                1,
+                kind,
+                "",
+                "",
+                "",
+                0,
+                0,
+                1,
+                List.of(new EventsBody.Change("", "t", group, 0, 1, 2)),
+                "",
+                group);
     }
 
     @ParameterizedTest

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Reads what offsets were in the past and who changed them, see {@link TidemarkClient#history}. Thread-safe.
@@ -44,11 +45,24 @@ public final class History {
 
     /** Returns the query's events, newest first. Each has only the changes of its group and of the queried topic. */
     public HistoryResult<HistoryEvent> events(HistoryQuery query) throws TidemarkException {
-        return read(
-                after -> request(query, false, after),
-                response -> HistoryResponse.events(response, query.deletions ? "" : query.group),
-                HistoryResponse::appendEvents,
-                query.limit);
+        return read(after -> request(query, false, after), eventsOf(query), HistoryResponse::appendEvents, query.limit);
+    }
+
+    /**
+     * Passes the query's events to a visitor, newest first, until it returns false. Keeps only one page in memory, so an event with many
+     * changes can come in several parts. Ignores the query's limit.
+     */
+    public void visitEvents(HistoryQuery query, Predicate<HistoryEvent> visitor) throws TidemarkException {
+        String after = "";
+        do {
+            HistoryResponse<HistoryEvent> page =
+                    admission.await(calls.single(1, request(query, false, after), eventsOf(query)));
+            after = page.items().stream().allMatch(visitor) ? page.next() : "";
+        } while (!after.isEmpty());
+    }
+
+    private static NodeResponse.Reader<HistoryResponse<HistoryEvent>> eventsOf(HistoryQuery query) {
+        return response -> HistoryResponse.events(response, query.deletions ? "" : query.group);
     }
 
     /** Returns the recorded offsets of a group's positions, newest first. A moving position has at most one a minute. */

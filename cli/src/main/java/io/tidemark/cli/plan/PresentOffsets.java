@@ -29,7 +29,7 @@ public final class PresentOffsets {
             .thenComparing(position -> position.key().queueId());
 
     /** Up to this many groups are read one by one, which needs no permission for other groups. */
-    private static final int GROUPS_MAX = 100;
+    static final int GROUPS_MAX = 100;
 
     private final TidemarkClient client;
     private final Terminal terminal;

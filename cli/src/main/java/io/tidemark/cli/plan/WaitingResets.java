@@ -5,18 +5,17 @@ import io.tidemark.client.GroupPosition;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.HistoryQuery;
 import io.tidemark.client.NoPermissionException;
+import io.tidemark.client.OffsetChange;
 import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
  * Finds the resets that an import must not replace. A set or an import holds its positions as a reset does, so only the history knows
@@ -38,31 +37,39 @@ public final class WaitingResets {
                 .filter(move -> !move.isNew())
                 .map(PlannedMove::key)
                 .toList();
-        Set<PositionKey> held = new HashSet<>();
+        Set<PositionKey> undecided = new HashSet<>();
+        Set<PositionKey> ofResets = new HashSet<>();
+        Predicate<HistoryEvent> decide = newestFirst -> {
+            boolean isReset =
+                    newestFirst.kind() != HistoryEvent.Kind.SET && newestFirst.kind() != HistoryEvent.Kind.IMPORT;
+            for (OffsetChange change : newestFirst.changes()) {
+                if (undecided.remove(change.key()) && isReset) {
+                    ofResets.add(change.key());
+                }
+            }
+            return !undecided.isEmpty();
+        };
         try {
             new PresentOffsets(client, terminal)
                     .find(existing, GroupPosition::held)
-                    .forEach(position -> held.add(position.key()));
-            for (String group :
-                    held.stream().map(key -> RowKey.group(key.row())).collect(Collectors.toSet())) {
-                latestKinds(group).forEach((key, kind) -> {
-                    if (kind == HistoryEvent.Kind.SET || kind == HistoryEvent.Kind.IMPORT) {
-                        held.remove(key);
-                    }
-                });
+                    .forEach(position -> undecided.add(position.key()));
+            for (HistoryQuery query : queries(undecided)) {
+                client.history().visitEvents(query, decide);
             }
         } catch (NoPermissionException | RefusedException e) {
             terminal.say("Could not check which positions a reset holds: " + e.getMessage());
         }
-        return held;
+        ofResets.addAll(undecided);
+        return ofResets;
     }
 
-    private Map<PositionKey, HistoryEvent.Kind> latestKinds(String group) throws TidemarkException {
-        Map<PositionKey, HistoryEvent.Kind> kinds = new HashMap<>();
-        for (HistoryEvent newestFirst :
-                client.history().events(HistoryQuery.ofGroup(group)).items()) {
-            newestFirst.changes().forEach(change -> kinds.putIfAbsent(change.key(), newestFirst.kind()));
-        }
-        return kinds;
+    private static List<HistoryQuery> queries(Set<PositionKey> keys) {
+        List<HistoryQuery> ofEach = keys.stream()
+                .map(key -> RowKey.group(key.row()))
+                .distinct()
+                .limit(PresentOffsets.GROUPS_MAX + 1)
+                .map(HistoryQuery::ofGroup)
+                .toList();
+        return ofEach.size() > PresentOffsets.GROUPS_MAX ? List.of(HistoryQuery.ofAllGroups()) : ofEach;
     }
 }
