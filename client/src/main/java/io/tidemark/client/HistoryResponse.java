@@ -1,12 +1,12 @@
 package io.tidemark.client;
 
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.SamplesBody;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,14 +57,21 @@ record HistoryResponse<T>(List<T> items, long revision, long knownSinceMillis, b
     }
 
     private static HistoryEvent event(EventsBody.Event event, String group) {
-        List<OffsetChange> changes = event.changes().stream()
-                .<OffsetChange>map(change -> new Results.Change(
-                        PositionKey.of(change.broker(), change.topic(), change.group(), change.queueId()),
-                        change.before(),
-                        change.after(),
-                        event.revision(),
-                        event.timeMillis()))
-                .collect(Collectors.toCollection(ArrayList::new)); // appendEvents adds the following pages
+        List<OffsetChange> changes = new ArrayList<>(); // appendEvents adds the following pages
+        EventsBody.Change previous = null;
+        String row = "";
+        for (EventsBody.Change change : event.changes()) {
+            if (previous == null || !isOfSameRow(change, previous)) {
+                row = RowKey.of(change.broker(), change.topic(), change.group());
+            }
+            previous = change;
+            changes.add(new Results.Change(
+                    new PositionKey(row, change.queueId()),
+                    change.before(),
+                    change.after(),
+                    event.revision(),
+                    event.timeMillis()));
+        }
         HistoryEvent.Kind kind = Stream.of(HistoryEvent.Kind.values())
                 .filter(known -> known.name().equals(event.kind()))
                 .findFirst()
@@ -82,5 +89,11 @@ record HistoryResponse<T>(List<T> items, long revision, long knownSinceMillis, b
                 changes,
                 event.positions(),
                 group.isEmpty() ? event.group() : group);
+    }
+
+    private static boolean isOfSameRow(EventsBody.Change one, EventsBody.Change other) {
+        return one.group().equals(other.group())
+                && one.topic().equals(other.topic())
+                && one.broker().equals(other.broker());
     }
 }

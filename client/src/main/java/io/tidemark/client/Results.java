@@ -21,11 +21,23 @@ final class Results {
         return value < 0 ? Optional.empty() : Optional.of(value);
     }
 
-    record Change(PositionKey key, Optional<Long> before, Optional<Long> after, long revision, Instant time)
+    /** Has no boxed values, because an operation can have a million changes. An offset of -1 means that the position did not exist. */
+    record Change(PositionKey key, long offsetBefore, long offsetAfter, long revision, long timeMillis)
             implements OffsetChange {
 
-        Change(PositionKey key, long before, long after, long revision, long timeMillis) {
-            this(key, offset(before), offset(after), revision, Instant.ofEpochMilli(timeMillis));
+        @Override
+        public Optional<Long> before() {
+            return offset(offsetBefore);
+        }
+
+        @Override
+        public Optional<Long> after() {
+            return offset(offsetAfter);
+        }
+
+        @Override
+        public Instant time() {
+            return Instant.ofEpochMilli(timeMillis);
         }
     }
 

@@ -108,9 +108,11 @@ public final class UndoCommand implements Callable<Integer> {
             describe(undo.entries());
             PositionChoice choice =
                     new PositionChoice(Optional.empty(), Optional.empty(), servers.brokerInPositions(broker), Set.of());
-            List<PlannedMove> inverse = undo.inverse().stream()
-                    .filter(move -> choice.matches(move.key()))
-                    .toList();
+            List<PlannedMove> inverse = choice.isAll()
+                    ? undo.inverse()
+                    : undo.inverse().stream()
+                            .filter(move -> choice.matches(move.key()))
+                            .toList();
             if (inverse.isEmpty() && broker.isPresent()) {
                 throw new CommandFailedException(
                         ExitCode.NOT_FOUND,
@@ -200,6 +202,7 @@ public final class UndoCommand implements Callable<Integer> {
                 done.addAll(batch);
                 revisions.set(at);
                 progress.advance(batch.size());
+                advice.changed(batch.get(0).key(), batch.size());
             });
         } catch (TidemarkException e) {
             if (done.isEmpty()) {

@@ -26,12 +26,6 @@ import java.util.Set;
  */
 public final class BatchedCommits {
 
-    /**
-     * Positions between two waits for the history. A node records history in the background, and leaves a gap that
-     * cannot be undone if it falls about 350,000 positions behind.
-     */
-    static final int UNRECORDED_POSITIONS_MAX = 200_000;
-
     private final TidemarkClient client;
     private final Terminal terminal;
     private final Operation operation;
@@ -88,17 +82,12 @@ public final class BatchedCommits {
         long revision = 0;
         int committed = 0;
         int done = 0;
-        int recorded = 0;
 
         Set<String> attached = brokers.attachedNames();
         long startNanos = System.nanoTime();
 
         try (Progress progress = new Progress(terminal, "committing", moves.size())) {
             while (done < moves.size()) {
-                if (committed - recorded >= UNRECORDED_POSITIONS_MAX) {
-                    undo.awaitRecorded(moves.get(done).key());
-                    recorded = committed;
-                }
                 Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
                 int positions = Batches.importPositions(committed, elapsed);
                 if (!attached.isEmpty()) {
@@ -113,6 +102,7 @@ public final class BatchedCommits {
                     revision = reset ? operation.reset(wanted).revision() : operation.importPositions(wanted);
                     result.applied(wanted.stream().map(Position::key), revision);
                 }
+                undo.changed(batch.get(0).key(), wanted.size());
                 committed += wanted.size();
                 done += batch.size();
                 progress.advance(batch.size());

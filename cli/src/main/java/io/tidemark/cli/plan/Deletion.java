@@ -129,21 +129,18 @@ public final class Deletion {
                 .map(PlannedMove::key)
                 .collect(Collectors.groupingBy(key -> RowKey.group(key.row()), TreeMap::new, Collectors.toList()));
         long deleted = 0;
-        long recorded = 0;
+
         long awaited = 0;
         long revision = 0;
         try (Progress progress = new Progress(terminal, "deleting", plan.moves().size())) {
             for (Map.Entry<String, List<PositionKey>> group : byGroup.entrySet()) {
-                if (deleted - recorded >= BatchedCommits.UNRECORDED_POSITIONS_MAX) {
-                    undo.awaitRecorded(group.getValue().get(0));
-                    recorded = deleted;
-                }
                 if (!attached.isEmpty() && deleted - awaited >= BrokerBacklog.BATCH_POSITIONS_MAX) {
                     awaitBrokers(attached);
                     awaited = deleted;
                 }
                 ChangeAnswer response = operation.delete(scope.apply(OffsetSelection.ofGroup(group.getKey())));
                 plans.result().applied(group.getValue().stream(), response.revision());
+                undo.changed(group.getValue().get(0), response.changed());
                 deleted += response.changed();
                 revision = response.changed() > 0 ? response.revision() : revision;
                 progress.advance(response.changed());

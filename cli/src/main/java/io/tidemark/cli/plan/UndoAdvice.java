@@ -13,10 +13,17 @@ import java.time.Instant;
 /** Reports with a plan if the change cannot be undone, and otherwise prints the undo command after the change. */
 public final class UndoAdvice {
 
+    /**
+     * Positions between two waits for the history. A node records history in the background, and leaves a gap that
+     * cannot be undone if it falls about 350,000 positions behind.
+     */
+    private static final int UNRECORDED_POSITIONS_MAX = 200_000;
+
     private final TidemarkClient client;
     private final Terminal terminal;
     private final Servers servers;
     private final boolean recorded;
+    private long unrecorded;
 
     private UndoAdvice(TidemarkClient client, Terminal terminal, Servers servers, boolean recorded) {
         this.client = client;
@@ -41,9 +48,11 @@ public final class UndoAdvice {
         return new UndoAdvice(client, terminal, servers, true);
     }
 
-    /** Waits until the node has written the changes so far to its history. A failure is reported, as in {@link #read}. */
-    void awaitRecorded(PositionKey any) {
-        if (recorded) {
+    /** Counts a batch of the change, and waits for the history if it may be far behind. A failure is reported, as in {@link #read}. */
+    public void changed(PositionKey any, long positions) {
+        unrecorded += positions;
+        if (recorded && unrecorded >= UNRECORDED_POSITIONS_MAX) {
+            unrecorded = 0;
             try {
                 readHistory(client, any);
             } catch (TidemarkException e) {

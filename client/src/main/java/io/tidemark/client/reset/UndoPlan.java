@@ -3,23 +3,34 @@ package io.tidemark.client.reset;
 import io.tidemark.client.History;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.HistoryResult;
+import io.tidemark.client.OffsetChange;
 import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The moves that return an operation's positions to their earlier offsets, and what has moved since the operation. */
 public final class UndoPlan {
 
-    /** The operation's net change of each position that it changed. */
-    private final Map<PositionKey, PlannedMove> original = new TreeMap<>();
+    private static final long ABSENT = -1;
+
+    /** The positions that the operation has changed in the end, in order, with their offsets before and after it. */
+    private final List<PositionKey> keys = new ArrayList<>();
+
+    private final long[] before;
+    private final long[] after;
+
+    /** Where the last lookup ended. A plan looks its moves up in order, so most lookups need no search. */
+    private int found;
 
     private final long revision;
     private final HistoryResult<HistoryEvent> operation;
@@ -28,29 +39,52 @@ public final class UndoPlan {
     public UndoPlan(long revision, HistoryResult<HistoryEvent> operation) {
         this.revision = revision;
         this.operation = operation;
-        entries().stream()
-                .flatMap(event -> event.changes().stream())
-                .forEach(change -> original.merge(
-                        change.key(),
-                        new PlannedMove(
-                                change.key(),
-                                change.before().orElse(null),
-                                change.after().orElse(null)),
-                        (first, last) -> new PlannedMove(first.key(), first.from(), last.to())));
-        // Restoring a position that the operation left as it was would only revert its consumer's progress.
-        original.values().removeIf(change -> !change.changes());
+        List<OffsetChange> changes = new ArrayList<>();
+        entries().forEach(event -> changes.addAll(event.changes()));
+        changes.sort(Comparator.comparing(OffsetChange::key));
+        before = new long[changes.size()];
+        after = new long[changes.size()];
+        for (int first = 0, end = 0; first < changes.size(); first = end) {
+            PositionKey key = changes.get(first).key();
+            while (end < changes.size() && changes.get(end).key().equals(key)) {
+                end++;
+            }
+            before[keys.size()] = changes.get(first).before().orElse(ABSENT);
+            after[keys.size()] = changes.get(end - 1).after().orElse(ABSENT);
+            // Restoring a position that the operation left as it was would only revert its consumer's progress.
+            if (before[keys.size()] != after[keys.size()]) {
+                keys.add(key);
+            }
+        }
     }
 
     /** Returns the inverse of the operation, as if nothing had moved since. */
     public List<PlannedMove> inverse() {
-        return original.values().stream()
-                .map(change -> new PlannedMove(change.key(), change.to(), change.from()))
-                .toList();
+        return new AbstractList<>() {
+            @Override
+            public PlannedMove get(int i) {
+                return new PlannedMove(keys.get(i), offset(after[i]), offset(before[i]));
+            }
+
+            @Override
+            public int size() {
+                return keys.size();
+            }
+        };
     }
 
     /** Returns the offset that the operation gave to a move's position, or null if it removed the position. */
     public @Nullable Long written(PlannedMove move) {
-        return Objects.requireNonNull(original.get(move.key())).to();
+        int next = found + 1;
+        int at = next < keys.size() && keys.get(next).equals(move.key())
+                ? next
+                : Collections.binarySearch(keys, move.key());
+        found = Objects.checkIndex(at, keys.size());
+        return offset(after[at]);
+    }
+
+    private static @Nullable Long offset(long offset) {
+        return offset == ABSENT ? null : offset;
     }
 
     /** Returns whether a move from the current offset would discard a later change of its position. */
