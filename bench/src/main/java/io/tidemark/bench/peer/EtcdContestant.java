@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Three etcd processes with default settings, and jetcd, which sends all puts to the leader as Tidemark's load does. */
+/** Three etcd processes with default settings, and jetcd, which sends all requests to one node, as Tidemark's load does. */
 final class EtcdContestant implements Contestant {
 
     private static final int NODES = 3;
@@ -37,7 +37,7 @@ final class EtcdContestant implements Contestant {
 
     @Override
     public boolean takes(Work work) {
-        return work.connections() == 1; // gRPC multiplexes
+        return work.isForDurablePeers();
     }
 
     @Override
@@ -88,11 +88,12 @@ final class EtcdContestant implements Contestant {
         @Override
         public Speed measure(Work work, Duration warmUp, Duration counted) throws Exception {
             nodes.forEach(EtcdNode::awaitFollows);
-            EtcdNode leader = nodes.stream()
-                    .filter(node -> node.leads().orElse(false))
+            boolean atLeader = work.kind() != Work.Kind.FOLLOWER_READ;
+            EtcdNode asked = nodes.stream()
+                    .filter(node -> node.leads().equals(Optional.of(atLeader)))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("no etcd node reports that it is the leader"));
-            return jars.load(directory, sources.resolve("EtcdLoad.java"), leader.clientUrl())
+                    .orElseThrow(() -> new IllegalStateException("no etcd node reports its role"));
+            return jars.load(directory, sources.resolve("EtcdLoad.java"), asked.clientUrl())
                     .measure(work, warmUp, counted);
         }
 

@@ -40,16 +40,17 @@ final class FramesLoad {
                 "--in-flight=" + work.inFlight(),
                 "--groups=" + GROUPS,
                 "--queues=" + QUEUES,
+                "--queries=" + (work.reads() ? 100 : 0),
                 "--seed=1",
                 "--warm-up=" + warmUp.toSeconds(),
                 "--seconds=" + counted.toSeconds(),
                 "--json=" + json);
         Duration timeout = warmUp.plus(counted).plusSeconds(SLACK_SECONDS);
         Jvms.run(directory.resolve("load"), Jvms.OWN_CLASS_PATH, arguments, timeout);
-        JsonNode commits = JSON.readTree(json.toFile()).path("operations").path("commit");
+        JsonNode measured = JSON.readTree(json.toFile()).path("operations").path(work.reads() ? "query" : "commit");
         return new Speed(
-                commits.path("perSecond").asDouble(),
-                commits.path("latency").path("p50").asDouble(),
-                commits.path("latency").path("p99").asDouble());
+                measured.path("perSecond").asDouble(),
+                measured.path("latency").path("p50").asDouble(),
+                measured.path("latency").path("p99").asDouble());
     }
 }

@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 record JarsOfPeer(Path directory, String artifact) {
 
     private static final String JAR = ".jar";
-    private static final long LOAD_SLACK_SECONDS = 120;
 
     /** The peer's version; "missing" when it is not there. */
     String version() {
@@ -45,27 +43,10 @@ record JarsOfPeer(Path directory, String artifact) {
         return classPath() + File.pathSeparator + ours;
     }
 
-    /**
-     * Returns a load that runs the system's own client under a {@link ClosedLoop}, in a process of its own. The client is
-     * a source file, so that no module is compiled against these jars. Its arguments are the operations in flight, the
-     * seconds of warm-up, the seconds that count and the servers. It prints {@link Speed#toLine}.
-     */
+    /** Returns a load that {@linkplain Work#runLoad runs} a source file, so that no module is compiled against these jars. */
     Contestant.Load load(Path workDirectory, Path source, String servers) {
-        return (work, warmUp, counted) -> {
-            List<String> arguments = List.of(
-                    "-Xmx1g",
-                    source.toString(),
-                    Integer.toString(work.inFlight()),
-                    Long.toString(warmUp.toSeconds()),
-                    Long.toString(counted.toSeconds()),
-                    servers);
-            Duration timeout = warmUp.plus(counted).plusSeconds(LOAD_SLACK_SECONDS);
-            return Jvms.run(workDirectory.resolve("load"), classPathOfLoad(), arguments, timeout).stream()
-                    .filter(Speed::isLine)
-                    .map(Speed::parse)
-                    .findFirst()
-                    .orElseThrow(() -> new IOException(source.getFileName() + " reported no throughput"));
-        };
+        return (work, warmUp, counted) ->
+                work.runLoad(workDirectory, classPathOfLoad(), source.toString(), servers, warmUp, counted);
     }
 
     private String find() throws MissingException {

@@ -40,7 +40,7 @@ final class KafkaContestant implements Contestant {
 
     @Override
     public boolean takes(Work work) {
-        return work.connections() == 1 && work.inFlight() <= CONSUMERS_MAX;
+        return work.kind() == Work.Kind.WARM && work.connections() == 1 && work.inFlight() <= CONSUMERS_MAX;
     }
 
     @Override

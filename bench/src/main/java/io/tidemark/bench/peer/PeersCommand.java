@@ -83,7 +83,7 @@ final class PeersCommand implements Callable<Integer> {
             names = "--work",
             paramLabel = "WORK",
             split = ",",
-            description = "Run only these workloads, such as 1x64,cold8x64,plug-in8x1024 (default: all).")
+            description = "Run only these workloads, such as 1x64,cold8x64,plug-in8x1024,clientread1x1 (default: all).")
     private List<String> workNames = List.of();
 
     @Option(

@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -58,10 +57,19 @@ record PeersResults(String command, String commit, String machine, String ended,
             return !durability.equals(Contestant.NOTHING_STORED);
         }
 
+        /** Returns what it did in a round. A peer's own client stands against both Tidemark's frames and its Java client. */
+        Optional<Speed> speed(Round round, Work work) {
+            Optional<Speed> own = Optional.ofNullable(round.speeds().get(work.title()));
+            return isOurs()
+                    ? own
+                    : own.or(() ->
+                            Optional.ofNullable(round.speeds().get(work.ofPeer().title())));
+        }
+
         /** The round whose speed is the median of this work; of two in the middle the slower. */
         Optional<Speed> median(Work work) {
             List<Speed> speeds = rounds.stream()
-                    .flatMap(round -> Optional.ofNullable(round.speeds().get(work.title())).stream())
+                    .flatMap(round -> speed(round, work).stream())
                     .sorted(Comparator.comparingDouble(Speed::perSecond))
                     .toList();
             return speeds.isEmpty() ? Optional.empty() : Optional.of(speeds.get((speeds.size() - 1) / 2));
@@ -116,6 +124,7 @@ record PeersResults(String command, String commit, String machine, String ended,
             ratios(ours, lines);
             lines.add("");
             lines.addAll(ownWorkloads(ours).markdown());
+            uses(ours, lines);
         });
         rows.stream()
                 .filter(row -> !row.skipped().isEmpty())
@@ -135,6 +144,26 @@ record PeersResults(String command, String commit, String machine, String ended,
                 "8 simulated brokers, each with one write of 1,024 positions in flight",
                 ours.medianText(Work.PLUGIN));
         return table;
+    }
+
+    private void uses(Row ours, List<String> lines) {
+        List<Row> peers = rows.stream()
+                .filter(row -> !row.isOurs() && row.durability().equals(ours.durability()))
+                .toList();
+        lines.addAll(List.of(
+                "",
+                "Other uses: Tidemark's positions/s, and its ratios as above. Reads are linearizable. RheaKV's client cannot be sent to",
+                "a follower, so it reads from all nodes in turn.",
+                ""));
+        Table table = new Table().left("").right(ours.title());
+        peers.forEach(peer -> table.right(peer.title()));
+        for (Work work : Work.USES) {
+            table.row(Stream.concat(
+                            Stream.of(work.title(), ours.medianText(work)),
+                            peers.stream().map(peer -> ratio(ours, peer, work)))
+                    .toList());
+        }
+        lines.addAll(table.markdown());
     }
 
     private void ratios(Row ours, List<String> lines) {
@@ -172,7 +201,8 @@ record PeersResults(String command, String commit, String machine, String ended,
     private static double[] ratios(Row us, Row them, Work work, ToDoubleFunction<Speed> figure) {
         return IntStream.range(0, Math.min(us.rounds().size(), them.rounds().size()))
                 .filter(round -> Stream.of(us, them)
-                        .allMatch(row -> row.rounds().get(round).speeds().containsKey(work.title())))
+                        .allMatch(
+                                row -> row.speed(row.rounds().get(round), work).isPresent()))
                 .mapToDouble(round ->
                         figure.applyAsDouble(speed(us, round, work)) / figure.applyAsDouble(speed(them, round, work)))
                 .sorted()
@@ -180,7 +210,7 @@ record PeersResults(String command, String commit, String machine, String ended,
     }
 
     private static Speed speed(Row row, int round, Work work) {
-        return Objects.requireNonNull(row.rounds().get(round).speeds().get(work.title()));
+        return row.speed(row.rounds().get(round), work).orElseThrow();
     }
 
     /** Returns a table with these columns, followed by one for each workload. */

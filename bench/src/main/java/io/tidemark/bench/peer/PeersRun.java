@@ -84,7 +84,11 @@ final class PeersRun {
     }
 
     private void measure(Contestant contestant, int round, Path own, Map<String, Speed> speeds) throws Exception {
-        List<Work> works = plan.works().stream().filter(contestant::takes).toList();
+        List<Work> works = plan.works().stream()
+                .map(work -> contestant.takes(work) ? work : work.ofPeer())
+                .filter(contestant::takes)
+                .distinct()
+                .toList();
         if (works.isEmpty()) {
             return;
         }

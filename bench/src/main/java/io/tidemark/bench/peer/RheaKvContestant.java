@@ -29,7 +29,7 @@ final class RheaKvContestant implements Contestant {
 
     @Override
     public boolean takes(Work work) {
-        return work.connections() == 1; // its client has one to each node anyway
+        return work.isForDurablePeers();
     }
 
     @Override

@@ -24,7 +24,14 @@ public record Work(int connections, int inFlight, Kind kind) {
         /** One position per commit, right after the start. */
         COLD("cold "),
         /** The broker plug-in's writes, one at a time on each connection, after the warm-up. */
-        PLUGIN("plug-in ");
+        PLUGIN("plug-in "),
+        /** Linearizable reads of one position at the leader. */
+        READ("read "),
+        FOLLOWER_READ("follower read "),
+        /** As {@link #WARM}, through the Java client. */
+        CLIENT("client "),
+        /** As {@link #READ}, through the Java client. */
+        CLIENT_READ("client read ");
 
         private final String prefix;
 
@@ -40,8 +47,22 @@ public record Work(int connections, int inFlight, Kind kind) {
     static final Work COLD = new Work(8, 64, Kind.COLD);
     static final Work PLUGIN = new Work(8, 1024, Kind.PLUGIN);
 
+    static final Work BROKERS = new Work(200, 100, Kind.PLUGIN);
+
+    /** The other uses in which Tidemark is compared with the peers that fsync. */
+    static final List<Work> USES = Stream.concat(
+                    Stream.of(Kind.READ, Kind.FOLLOWER_READ, Kind.CLIENT, Kind.CLIENT_READ)
+                            .flatMap(kind -> Stream.of(new Work(1, 1, kind), new Work(1, 64, kind))),
+                    Stream.of(BROKERS))
+            .toList();
+
     static final List<Work> ALL =
-            Stream.concat(WARM.stream(), Stream.of(COLD, PLUGIN)).toList();
+            Stream.of(WARM, List.of(COLD, PLUGIN), USES).flatMap(List::stream).toList();
+
+    /** The operation of a load that reads. */
+    static final String READS = "read";
+
+    private static final long LOAD_SLACK_SECONDS = 120;
 
     public Work(int connections, int inFlight) {
         this(connections, inFlight, Kind.WARM);
@@ -56,9 +77,20 @@ public record Work(int connections, int inFlight, Kind kind) {
     public Speed measure(LocalCluster cluster, Path directory, Duration warmUp, Duration counted)
             throws IOException, InterruptedException {
         ClusterNode leader = cluster.awaitAllFollow();
-        Speed speed = kind == Kind.PLUGIN
-                ? measureBrokers(cluster, warmUp, counted)
-                : FramesLoad.measure(leader.address(), directory, this, warmUp, counted);
+        Speed speed = switch (kind) {
+            case PLUGIN -> measureBrokers(cluster, warmUp, counted);
+            case WARM, COLD, READ -> FramesLoad.measure(leader.address(), directory, this, warmUp, counted);
+            case FOLLOWER_READ ->
+                FramesLoad.measure(cluster.others(leader).get(0).address(), directory, this, warmUp, counted);
+            case CLIENT, CLIENT_READ ->
+                runLoad(
+                        directory,
+                        Jvms.OWN_CLASS_PATH,
+                        ClientLoad.class.getName(),
+                        leader.address().toString(),
+                        warmUp,
+                        counted);
+        };
         if (!cluster.awaitAllFollow().equals(leader)) {
             throw new IOException("the leader changed during " + title());
         }
@@ -72,8 +104,58 @@ public record Work(int connections, int inFlight, Kind kind) {
             brokers.attach();
             Speed writes = ClosedLoop.run(connections, warmUp, counted, brokers::write);
             brokers.verify();
-            return new Speed(writes.perSecond() * inFlight, writes.p50Millis(), writes.p99Millis());
+            return inPositions(writes);
         }
+    }
+
+    /**
+     * Runs a system's own client under a {@link ClosedLoop}, in a process of its own. Its arguments are the operations in flight, the
+     * seconds of warm-up, the seconds that count, the servers, the operation ("commit", "read" or "follower-read"), and the positions
+     * of each. It prints {@link Speed#toLine}.
+     *
+     * @param program a main class or a source file
+     */
+    Speed runLoad(Path directory, String classPath, String program, String servers, Duration warmUp, Duration counted)
+            throws IOException, InterruptedException {
+        boolean batches = kind == Kind.PLUGIN;
+        List<String> arguments = List.of(
+                "-Xmx1g",
+                program,
+                Integer.toString(batches ? connections : inFlight),
+                Long.toString(warmUp.toSeconds()),
+                Long.toString(counted.toSeconds()),
+                servers,
+                kind == Kind.FOLLOWER_READ ? "follower-read" : reads() ? READS : "commit",
+                Integer.toString(batches ? inFlight : 1));
+        Duration timeout = warmUp.plus(counted).plusSeconds(LOAD_SLACK_SECONDS);
+        return Jvms.run(directory.resolve("load"), classPath, arguments, timeout).stream()
+                .filter(Speed::isLine)
+                .map(line -> inPositions(Speed.parse(line)))
+                .findFirst()
+                .orElseThrow(() -> new IOException(program + " reported no throughput"));
+    }
+
+    private Speed inPositions(Speed operations) {
+        int positions = kind == Kind.PLUGIN ? inFlight : 1;
+        return new Speed(operations.perSecond() * positions, operations.p50Millis(), operations.p99Millis());
+    }
+
+    boolean reads() {
+        return kind == Kind.READ || kind == Kind.FOLLOWER_READ || kind == Kind.CLIENT_READ;
+    }
+
+    /** Returns the same work for a peer, which is always measured through its own client. */
+    Work ofPeer() {
+        return switch (kind) {
+            case CLIENT -> new Work(connections, inFlight);
+            case CLIENT_READ -> new Work(connections, inFlight, Kind.READ);
+            default -> this;
+        };
+    }
+
+    /** Whether RheaKV and etcd run it. Their clients have one connection to each node. */
+    boolean isForDurablePeers() {
+        return equals(BROKERS) || (connections == 1 && equals(ofPeer()));
     }
 
     /** Its name in tables, such as 8 x 64. */
