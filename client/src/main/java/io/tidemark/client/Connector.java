@@ -8,6 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -102,6 +103,10 @@ final class Connector {
                             channel.pipeline()
                                     .addLast(tls.newHandler(channel.alloc(), address), new WrongPortDetector());
                         }
+                        // Requests that are made together share a system call.
+                        channel.pipeline()
+                                .addLast(new FlushConsolidationHandler(
+                                        FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
                         if (silenceMax != null) {
                             channel.pipeline().addLast(new SilenceWatch(silenceMax, pending));
                         }
