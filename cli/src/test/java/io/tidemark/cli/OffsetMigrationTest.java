@@ -1,6 +1,5 @@
 package io.tidemark.cli;
 
-import java.util.function.Function;
 import static io.tidemark.cli.CommandRun.run;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -180,13 +180,15 @@ class OffsetMigrationTest {
         Function<Integer, String> csv = offset -> groups.stream()
                 .map(group -> ",t," + group + ",0," + offset + "\n")
                 .collect(Collectors.joining("", "broker,topic,group,queueId,offset\n", ""));
-        assertThat(command("import " + write(csv.apply(2)) + " --reset --execute").exitCode()).isZero();
-List<EventsBody.Event> newestFirst = Stream.concat(
+        assertThat(command("import " + write(csv.apply(2)) + " --reset --execute")
+                        .exitCode())
+                .isZero();
+        List<EventsBody.Event> newestFirst = Stream.concat(
                         Stream.of(event(9, "RESET", "g7")), groups.stream().map(group -> event(8, "IMPORT", group)))
                 .toList();
         node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(newestFirst, 1, true, "").encode());
         Path file = write(csv.apply(3));
-long readsBefore = node.requests(RequestCode.READ_HISTORY);
+        long readsBefore = node.requests(RequestCode.READ_HISTORY);
 
         assertThat(command("import " + file).err()).contains("holds 1 position: t@g7 queue 0");
 

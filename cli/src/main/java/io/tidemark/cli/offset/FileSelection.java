@@ -10,12 +10,13 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.GroupSuggestion;
 import io.tidemark.cli.plan.PresentOffsets;
-import io.tidemark.client.GroupPosition;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.reset.PlannedMove;
 import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -129,14 +130,16 @@ final class FileSelection {
                 || !edits.clusterId().equals(clusterId)) {
             return "";
         }
-        List<GroupPosition> outdated = present.find(
-                plan.moves().stream().map(PlannedMove::key).toList(),
-                position ->
-                        position.lastMove().filter(edits.written()::isBefore).isPresent());
+        List<PositionKey> outdated = new ArrayList<>();
+        present.find(plan.moves().stream().map(PlannedMove::key).toList(), position -> {
+            if (position.lastMove().filter(edits.written()::isBefore).isPresent()) {
+                outdated.add(position.key());
+            }
+        });
         return outdated.isEmpty()
                 ? ""
                 : "the file does not show which offsets were edited, and offsets of "
-                        + outdated.get(0).key().row() + " have moved since it was written. Make the edits in a CSV file"
+                        + outdated.get(0).row() + " have moved since it was written. Make the edits in a CSV file"
                         + " from 'tidemark offsets export', or add --whole-file to use every offset in this file.";
     }
 }

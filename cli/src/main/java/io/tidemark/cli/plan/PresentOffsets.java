@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads the cluster's current offsets for a plan. Large reads are split into parts and show progress. */
@@ -52,24 +51,22 @@ public final class PresentOffsets {
         }
     }
 
-    /** Returns those of these positions that exist and match, in no defined order. */
-    public List<GroupPosition> find(List<PositionKey> keys, Predicate<GroupPosition> matches) throws TidemarkException {
+    /** Passes those of these positions that exist to a consumer, in no defined order. */
+    public void find(List<PositionKey> keys, Consumer<GroupPosition> found) throws TidemarkException {
         Set<PositionKey> wanted = new HashSet<>(keys);
-        List<GroupPosition> found = new ArrayList<>();
         Consumer<GroupPosition> taker = position -> {
-            if (wanted.contains(position.key()) && matches.test(position)) {
-                found.add(position);
+            if (wanted.remove(position.key())) {
+                found.accept(position);
             }
         };
         Set<String> groups = keys.stream().map(key -> RowKey.group(key.row())).collect(Collectors.toSet());
         if (groups.size() > GROUPS_MAX) {
             client.forEachPosition(taker);
-            return found;
+            return;
         }
         for (String group : groups) {
             client.describeGroup(group).positions().forEach(taker);
         }
-        return found;
     }
 
     /** Returns the id of the cluster that has the offsets. */

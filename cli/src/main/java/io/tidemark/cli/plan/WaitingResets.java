@@ -1,7 +1,6 @@
 package io.tidemark.cli.plan;
 
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.client.GroupPosition;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.HistoryQuery;
 import io.tidemark.client.NoPermissionException;
@@ -50,9 +49,11 @@ public final class WaitingResets {
             return !undecided.isEmpty();
         };
         try {
-            new PresentOffsets(client, terminal)
-                    .find(existing, GroupPosition::held)
-                    .forEach(position -> undecided.add(position.key()));
+            new PresentOffsets(client, terminal).find(existing, position -> {
+                if (position.held()) {
+                    undecided.add(position.key());
+                }
+            });
             for (HistoryQuery query : queries(undecided)) {
                 client.history().visitEvents(query, decide);
             }
