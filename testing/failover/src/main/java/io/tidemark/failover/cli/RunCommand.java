@@ -104,6 +104,12 @@ final class RunCommand implements Callable<Integer> {
                     + "limits are not checked.")
     private boolean crowded;
 
+    @Option(
+            names = "--heavy",
+            description =
+                    "Use 56 clients without pauses, to compare gaps and terms with those of another --tree. Time limits are not checked.")
+    private boolean heavy;
+
     @Mixin
     private final SeedOption seed = new SeedOption();
 
@@ -235,8 +241,8 @@ final class RunCommand implements Callable<Integer> {
                     Duration.ofSeconds(length),
                     shape(),
                     settings(),
-                    !quick && !crowded && jobs == 1,
-                    !crowded && jobs == 1);
+                    !quick && !crowded && !heavy && jobs == 1,
+                    !crowded && !heavy && jobs == 1);
         } catch (IllegalArgumentException e) {
             throw wrong(e.getMessage());
         }
@@ -252,6 +258,9 @@ final class RunCommand implements Callable<Integer> {
     private LoadShape shape() {
         if (crowded) {
             return LoadShape.CROWDED;
+        }
+        if (heavy) {
+            return LoadShape.HEAVY;
         }
         return quick ? LoadShape.LIGHT : LoadShape.STEADY;
     }
@@ -272,11 +281,12 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private String command(RunPlan plan) {
-        return "scripts/failover run %s%s%s%s%s --seconds %d --seed %d --heap %s"
+        return "scripts/failover run %s%s%s%s%s%s --seconds %d --seed %d --heap %s"
                 .formatted(
                         String.join(" ", names),
                         quick ? " --quick" : "",
                         crowded ? " --crowded" : "",
+                        heavy ? " --heavy" : "",
                         jobs > 1 ? " --jobs " + jobs : "",
                         quick && rounds.isEmpty() ? "" : " --rounds " + plan.rounds(),
                         plan.length().toSeconds(),

@@ -133,8 +133,10 @@ public final class FaultRun {
         // Otherwise the fault would seem to be the cause, and restarting the affected node would hide the failure.
         Checks.requireAllServe(cluster);
         ProcessFootprint footprint = earlier.footprint(cluster);
+        long term = cluster.termAmong(cluster.nodes());
         fault.strike(round);
         Checks.requireAllServe(cluster);
+        round.tell("new terms: " + (cluster.termAmong(cluster.nodes()) - term));
         if (!round.wasHealed()) {
             round.healed();
         }

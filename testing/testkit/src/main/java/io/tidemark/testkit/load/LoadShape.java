@@ -15,6 +15,9 @@ public record LoadShape(int writers, int readers, int queuesOfWriter, Duration p
     /** Keeps three newly started nodes busy, and leaves time for a fault on two CPUs. */
     public static final LoadShape STEADY = new LoadShape(6, 3, 16, Duration.ofMillis(4), false);
 
+    /** Leaves no CPU time on a small machine. */
+    public static final LoadShape HEAVY = new LoadShape(48, 8, 64, Duration.ZERO, false);
+
     /** Many operations for little CPU time, so that several clusters can run faults at once. */
     public static final LoadShape CROWDED = new LoadShape(120, 60, 8, Duration.ofMillis(200), true);
 
