@@ -42,11 +42,13 @@ final class FollowerLog {
 
     private static final long LOG_END = 0;
 
+    /** The batch that this thread has read, while it continues a replicator. */
+    private static final ThreadLocal<@Nullable Batch> OFFERED = new ThreadLocal<>();
+
     private final LogManager log;
     private final LongUnaryOperator termIfOnlyOnDisk;
     private final Executor reads;
     private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
-    private final ThreadLocal<@Nullable Batch> offered = new ThreadLocal<>();
 
     /** A replicator waits for the batch that begins at an index, or at the {@link #LOG_END}. */
     private record Wait(Object replicator, long index) {}
@@ -98,7 +100,7 @@ final class FollowerLog {
     }
 
     private @Nullable LogEntry entry(long index) {
-        Batch batch = offered.get();
+        Batch batch = OFFERED.get();
         if (batch != null && index >= batch.firstIndex && index - batch.firstIndex < batch.entries.size()) {
             return batch.entries.get((int) (index - batch.firstIndex));
         }
@@ -121,7 +123,7 @@ final class FollowerLog {
         }
         // A replicator that has gone back has had a failure, and asks again after a probe. Reading on would never end
         // for a dead follower.
-        Batch batch = offered.get();
+        Batch batch = OFFERED.get();
         boolean wentBack = batch != null && next <= batch.firstIndex;
         Wait wait = new Wait(replicator, next);
         if (!wentBack && waits.add(wait)) {
@@ -137,11 +139,11 @@ final class FollowerLog {
         } finally {
             waits.remove(wait);
         }
-        offered.set(batch);
+        OFFERED.set(batch);
         try {
             callback.onNewLog(wait.replicator, 0);
         } finally {
-            offered.remove();
+            OFFERED.remove();
         }
     }
 
