@@ -60,7 +60,8 @@ public final class RaftOptionsFactory {
         options.setDisruptorBufferSize(1024);
         options.setApplyBatch(64);
         options.setMaxAppendBufferSize(1024 * KIB);
-        options.setMaxReplicatorInflightMsgs(64);
+        // Heartbeats queue behind these requests, so a follower that catches up would look dead with a larger window.
+        options.setMaxReplicatorInflightMsgs(8);
         options.setMaxByteCountPerRpc(1024 * KIB);
         // Bounds the heap while a follower or a disk is stuck.
         options.setMaxLogsInMemoryBytes(64L * KIB * KIB);
