@@ -105,7 +105,7 @@ final class PeerClient extends BoltRpcClient {
             millis = electionTimeout.millis(2 * millis) / 2;
         }
         try {
-            calls.send(connection, request, new Call(request, callback), millis);
+            calls.send(connection, request, new Call(endpoint, request, callback), millis);
         } catch (com.alipay.remoting.exception.RemotingException e) {
             throw new RemotingException(e);
         }
@@ -125,10 +125,12 @@ final class PeerClient extends BoltRpcClient {
     /** A request in flight. */
     private final class Call implements RejectionProcessableInvokeCallback {
         private final long sentNanos = System.nanoTime();
+        private final Endpoint peer;
         private final long term;
         private final InvokeCallback callback;
 
-        Call(Object request, InvokeCallback callback) {
+        Call(Endpoint peer, Object request, InvokeCallback callback) {
+            this.peer = peer;
             this.term = request instanceof AppendEntriesRequest append ? append.getTerm() : 0;
             this.callback = callback;
         }
@@ -143,6 +145,8 @@ final class PeerClient extends BoltRpcClient {
 
         @Override
         public void onException(Throwable failure) {
+            // JRaft repeats the request after a heartbeat interval. Without a connection by then, it would wait for another.
+            checkConnection(peer, true);
             callback.complete(null, failure);
         }
 

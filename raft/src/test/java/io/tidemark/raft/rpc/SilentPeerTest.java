@@ -170,4 +170,25 @@ class SilentPeerTest {
 
         await().untilAsserted(() -> assertThat(reason(ownByName())).isEqualTo("n1"));
     }
+
+
+    /** JRaft repeats a failed request after a heartbeat interval. Without a connection by then, it would wait for another. */
+    @Test
+    void requestThatLosesItsConnectionStartsANewOne() throws IOException {
+        ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        resources.add(peer);
+        peer.setSoTimeout((int) SOON.toMillis());
+        Endpoint address = new Endpoint(own.getIp(), peer.getLocalPort());
+        assertThat(rpc.connect(address)).succeedsWithin(SOON);
+        CompletableFuture<HelloReply> response = rpc.send(address, HELLO, HelloReply.class, LONG);
+        try (Socket first = peer.accept()) {
+            assertThat(first.getInputStream().read()).isNotNegative();
+        }
+
+        assertThat(response).failsWithin(SOON);
+        try (Socket second = peer.accept()) {
+            assertThat(second.isConnected()).isTrue();
+        }
+    }
+
 }
