@@ -45,6 +45,7 @@
         <module>testing/scenarios</module>
         <module>testing/fuzz</module>
         <module>bench</module>
+        <module>dist</module>
     </modules>
 
     <!-- All dependency and plugin versions are pinned here and nowhere else. -->
@@ -139,6 +140,13 @@
 
         <!-- Test JVMs per module. Modules whose tests start nodes or brokers use one. -->
         <forkCount>2</forkCount>
+        <!-- The same for server and dist, whose slow tests need the whole machine. -->
+        <nodes.forkCount>2</nodes.forkCount>
+        <!-- Without the profile "system" or "slow", only the quick tests run. -->
+        <excludedGroups>slow,system</excludedGroups>
+        <tidemark.test.thorough>false</tidemark.test.thorough>
+        <!-- A JVM that runs for a minute spends more CPU time in the optimizing compiler than the compiler saves. -->
+        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 
         <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
         <flatten-maven-plugin.version>1.7.0</flatten-maven-plugin.version>
@@ -532,6 +540,7 @@
                 <configuration>
                     <trimStackTrace>false</trimStackTrace>
                     <systemPropertyVariables>
+                        <tidemark.test.thorough>${tidemark.test.thorough}</tidemark.test.thorough>
                         <!-- The rules need the supertypes of the classes that we use, but not the types of their members. -->
                         <archunit.import.dependencyResolutionProcess.maxIterationsForGenericSignatureTypes>1</archunit.import.dependencyResolutionProcess.maxIterationsForGenericSignatureTypes>
                     </systemPropertyVariables>
@@ -541,20 +550,36 @@
     </build>
 
     <profiles>
-        <!-- The release package. Only scripts/package and scripts/test build it. -->
+        <!-- Adds the tests that start other programs, such as nodes, brokers and a browser. They need the phase "verify". -->
         <profile>
-            <id>dist</id>
-            <modules>
-                <module>dist</module>
-            </modules>
+            <id>system</id>
+            <properties>
+                <excludedGroups>slow</excludedGroups>
+            </properties>
         </profile>
-        <!-- With -DwithoutTests, no test is compiled, no linter runs, and modules do not depend on those that only their
-             tests use. So "-pl MODULE -am" builds just what MODULE needs at run time. -->
+        <!-- Leaves out no test, and gives each its full set of seeds and fixtures. -Dtest activates it too. -->
+        <profile>
+            <id>slow</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups/>
+                <tidemark.test.thorough>true</tidemark.test.thorough>
+                <argLine/>
+                <nodes.forkCount>1</nodes.forkCount>
+            </properties>
+        </profile>
+        <!-- With -DskipTests, no test is compiled, and modules do not depend on those that only their tests use. So
+             "-pl MODULE -am" builds just what MODULE needs at run time. -->
         <profile>
             <id>without-tests</id>
             <activation>
                 <property>
-                    <name>withoutTests</name>
+                    <name>skipTests</name>
+                    <value>true</value>
                 </property>
             </activation>
             <properties>
@@ -564,12 +589,9 @@
         <!-- The static checks. They use javac's internals, and each JDK adds warnings, so a user's build leaves them out. -->
         <profile>
             <id>lint</id>
-            <activation>
-                <property>
-                    <name>!withoutTests</name>
-                </property>
-            </activation>
             <build>
+                <!-- Otherwise Maven would skip the checks of sources that another build has compiled. -->
+                <directory>${project.basedir}/target/lint</directory>
                 <plugins>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
@@ -610,14 +632,6 @@
                         </executions>
                     </plugin>
                 </plugins>
-            </build>
-        </profile>
-        <!-- Lets scripts/test run the static checks beside the tests. It also keeps Maven from skipping the checks because
-             a build without them has already compiled the sources. -->
-        <profile>
-            <id>lint-directory</id>
-            <build>
-                <directory>${project.basedir}/target/lint</directory>
             </build>
         </profile>
         <!-- Adds the sources and Javadoc jars, for an IDE. -->

@@ -111,7 +111,8 @@
             <id>with-tests</id>
             <activation>
                 <property>
-                    <name>!withoutTests</name>
+                    <name>skipTests</name>
+                    <value>!true</value>
                 </property>
             </activation>
             <dependencies>
@@ -124,10 +125,10 @@
         </profile>
         <!-- For the tests tagged "slow". Without this profile, the module need not wait for the server's tests. -->
         <profile>
-            <id>with-nodes</id>
+            <id>slow</id>
             <activation>
                 <property>
-                    <name>!withoutTests</name>
+                    <name>test</name>
                 </property>
             </activation>
             <dependencies>

@@ -13,11 +13,6 @@
     <name>Tidemark client</name>
     <description>The Java client of Tidemark, a replicated store of RocketMQ consumer offsets.</description>
 
-    <properties>
-        <!-- These tests mostly wait for deadlines. -->
-        <forkCount>4</forkCount>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>io.tidemark</groupId>
@@ -43,13 +38,27 @@
         </dependency>
     </dependencies>
 
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <!-- These tests mostly wait for deadlines, and most other modules wait for them. -->
+                    <forkCount>4</forkCount>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
+
     <profiles>
         <!-- What the tests of other modules need. See the profile without-tests in the root pom.xml. -->
         <profile>
             <id>with-tests</id>
             <activation>
                 <property>
-                    <name>!withoutTests</name>
+                    <name>skipTests</name>
+                    <value>!true</value>
                 </property>
             </activation>
             <build>

@@ -172,7 +172,8 @@
             <id>with-tests</id>
             <activation>
                 <property>
-                    <name>!withoutTests</name>
+                    <name>skipTests</name>
+                    <value>!true</value>
                 </property>
             </activation>
             <dependencies>

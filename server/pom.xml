@@ -13,11 +13,6 @@
     <name>Tidemark server</name>
     <description>The node process: settings, remoting listener, request handlers and wiring.</description>
 
-    <properties>
-        <!-- scripts/test raises it when it leaves out the tests tagged "slow". -->
-        <server.forkCount>1</server.forkCount>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>io.tidemark</groupId>
@@ -244,7 +239,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <forkCount>${server.forkCount}</forkCount>
+                    <forkCount>${nodes.forkCount}</forkCount>
                     <systemPropertyVariables>
                         <tidemark.test.fork>fork-${surefire.forkNumber}</tidemark.test.fork>
                         <!-- RocketMQ's tools write their logs under the home directory; nothing else in the tests
@@ -386,7 +381,8 @@
             <id>with-tests</id>
             <activation>
                 <property>
-                    <name>!withoutTests</name>
+                    <name>skipTests</name>
+                    <value>!true</value>
                 </property>
             </activation>
             <dependencies>
