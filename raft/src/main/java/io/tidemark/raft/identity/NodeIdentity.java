@@ -241,7 +241,8 @@ public final class NodeIdentity implements AutoCloseable {
                     "node=" + settings.nodeId()
                             + " waits to join an existing cluster; to bootstrap a new one, start every member with waitWhenEmpty=true or with --form");
         }
-        ClusterEnquiry.Response response = enquiry().askLeader("to find a cluster to join");
+        ClusterEnquiry.Response response =
+                enquiry().askLeader("to find a cluster to join (to create a new one, start every member with --form)");
         if (BootstrapMember.isListed(response.bootstrapMembers(), settings.nodeId(), incarnation)) {
             // This node took part in the bootstrap, but stopped before it learned the result.
             return record(response.identity(settings.nodeId(), incarnation));

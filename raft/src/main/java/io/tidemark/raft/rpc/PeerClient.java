@@ -145,7 +145,8 @@ final class PeerClient extends BoltRpcClient {
 
         @Override
         public void onException(Throwable failure) {
-            // JRaft repeats the request after a heartbeat interval. Without a connection by then, it would wait for another.
+            // JRaft repeats the request after a heartbeat interval. Without a connection by then, it would wait for
+            // another.
             checkConnection(peer, true);
             callback.complete(null, failure);
         }

@@ -73,6 +73,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
     private final SnapshotPublisher publisher;
     private final SnapshotScheduler scheduler;
     private final SnapshotCopies copies;
+    private final ReplayLog replayLog = new ReplayLog();
 
     /** Serves snapshot requests, one at a time. */
     private final ExecutorService requests;
@@ -131,6 +132,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
     /** Call once the Raft node has started. */
     public void start(ScheduledExecutorService timer) {
         current.started();
+        replayLog.watch(current);
         publisher.publishSoon();
         lateFile.start(timer);
         scheduler.start();
@@ -165,8 +167,8 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
     public boolean load(OffsetTable table, SnapshotReader reader) {
         try {
             table.replaceWith(store.load(reader).table());
-            current.snapshotted();
             SnapshotMeta meta = reader.load();
+            current.loaded(meta.getLastIncludedIndex());
             serviceFactory.configurations().snapshotLoaded(meta.getLastIncludedIndex(), configuration(meta));
             publisher.publishSoon();
             return true;
@@ -274,6 +276,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
     public void close() {
         requests.shutdownNow().forEach(Runnable::run); // each task fails its request with "this node is stopping"
         scheduler.close();
+        replayLog.close();
         lateFile.close();
         store.close();
         copies.close();

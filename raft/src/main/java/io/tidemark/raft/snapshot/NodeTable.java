@@ -37,6 +37,9 @@ final class NodeTable implements CurrentTable {
 
     private volatile boolean replayed;
 
+    /** The index of the snapshot that the start has loaded, or 0. */
+    private volatile long startIndex;
+
     /** The value of {@link #work} at the newest snapshot. */
     private volatile long savedWork;
 
@@ -62,7 +65,20 @@ final class NodeTable implements CurrentTable {
         }
     }
 
-    /** Call on the state machine's thread when a snapshot is begun or loaded. */
+    /** Call when a snapshot has been loaded. */
+    void loaded(long index) {
+        snapshotted();
+        if (logEndAtStart == Long.MAX_VALUE) {
+            startIndex = index;
+        }
+    }
+
+    /** Returns the number of entries that the log had after its snapshot when the node started. */
+    long replayedEntries() {
+        return Math.max(0, logEndAtStart - startIndex);
+    }
+
+    /** Call on the state machine's thread when a snapshot is begun. */
     void snapshotted() {
         savedWork = work();
     }

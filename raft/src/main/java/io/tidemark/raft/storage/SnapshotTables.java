@@ -4,13 +4,18 @@ import io.tidemark.table.snapshot.LoadedSnapshot;
 import io.tidemark.table.snapshot.OffsetSnapshotLoader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Loads the tables of a node's snapshots. Startup verifies the newest snapshot before JRaft loads it. The verified
  * table is cached until then, because loading a large table is the slowest part of startup. Thread-safe.
  */
 public final class SnapshotTables {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTables.class);
 
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
 
@@ -31,7 +36,17 @@ public final class SnapshotTables {
     synchronized LoadedSnapshot load(Path file) throws IOException {
         LoadedSnapshot kept = file.equals(checkedFile) ? checked : null;
         forget();
-        return kept == null ? loader.load(file) : kept;
+        if (kept != null) {
+            return kept;
+        }
+        long begunNanos = System.nanoTime();
+        LoadedSnapshot loaded = loader.load(file);
+        LOG.info(
+                "loaded positions={} from the snapshot at index={} in {} ms",
+                loaded.table().positions(),
+                loaded.summary().index(),
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos));
+        return loaded;
     }
 
     /** Clears the cache. */

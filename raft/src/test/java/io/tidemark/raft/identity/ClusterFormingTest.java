@@ -90,6 +90,14 @@ class ClusterFormingTest {
     }
 
     @Test
+    void anEmptyNodeWithoutFormNamesThatOption() throws Exception {
+        TestNode node = cluster.start("n1", false);
+
+        await().untilAsserted(() ->
+                assertThat(node.troubles.lines()).singleElement().asString().contains("--form"));
+    }
+
+    @Test
     void differingMembersAreNamed() throws Exception {
         TestNode first = cluster.start("n1", true);
         SortedMap<String, Endpoint> other = new TreeMap<>(cluster.members);

@@ -171,7 +171,6 @@ class SilentPeerTest {
         await().untilAsserted(() -> assertThat(reason(ownByName())).isEqualTo("n1"));
     }
 
-
     /** JRaft repeats a failed request after a heartbeat interval. Without a connection by then, it would wait for another. */
     @Test
     void requestThatLosesItsConnectionStartsANewOne() throws IOException {
@@ -190,5 +189,4 @@ class SilentPeerTest {
             assertThat(second.isConnected()).isTrue();
         }
     }
-
 }
