@@ -16,6 +16,17 @@ die() { # MESSAGE [EXIT-CODE]
     exit "${2:-1}"
 }
 
+asks_for_help() { # ARGUMENT...
+    [[ " $* " == *' --help '* || " $* " == *' -h '* ]]
+}
+
+# Prints the comment at the top of the script and exits, if the arguments ask for help.
+offer_help() { # ARGUMENT...
+    asks_for_help "$@" || return 0
+    sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$0"
+    exit 0
+}
+
 # Prints UTF-8 text without the byte order mark that editors on Windows add.
 without_mark() { # FILE
     LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1"

@@ -101,6 +101,32 @@ need_build_tools() {
     command -v mvn >/dev/null || die 'Maven (mvn) was not found; install Maven 3.8.1 or newer.'
 }
 
+# Builds modules that scripts run, unless their jars are newer than all sources.
+need_built() { # ROOT MODULE,...
+    local module jar log=$1/target/build.log
+    for module in ${2//,/ }; do
+        jar=$1/$module/target/tidemark-${module##*/}-$(project_version "$1").jar
+        if [[ -r $jar && -d $1/$module/target/lib ]] &&
+            [[ -z $(cd "$1" && find pom.xml ./*/pom.xml ./*/src/main testing/*/pom.xml testing/*/src/main -newer "$jar") ]]; then
+            continue
+        fi
+        need_build_tools >&2
+        printf 'Building %s (the first build downloads its dependencies) ...\n' "$2" >&2
+        mkdir -p "$1/target"
+        (cd "$1" && logged "$log" mvn -q -B -ntp package -DskipTests -pl "$2" -am) || exit 1
+        return
+    done
+}
+
+# Builds a tool, whose module is the first. A request for help builds nothing, so it gets the full text only from a built tool.
+need_tool() { # ROOT MODULE,... ARGUMENT...
+    if ! asks_for_help "${@:3}"; then
+        need_built "$1" "$2"
+    elif ! (module_class_path "$1" "${2%%,*}") &>/dev/null; then
+        offer_help --help
+    fi
+}
+
 project_version() { # ROOT
     sed -n 's:^    <version>\(.*\)</version>$:\1:p' "$1/pom.xml"
 }
