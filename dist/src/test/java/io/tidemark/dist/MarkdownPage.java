@@ -28,6 +28,11 @@ record MarkdownPage(String text) {
                 .toList();
     }
 
+    /** Returns the code blocks in a language, joined. */
+    String blocks(String language) {
+        return String.join("", matches(Pattern.compile("(?ms)^```" + language + "\n(.*?)^```"), text));
+    }
+
     List<String> codeSpans() {
         return matches(Pattern.compile("`([^`]+)`"), prose());
     }
