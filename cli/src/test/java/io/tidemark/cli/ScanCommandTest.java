@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code tidemark scan} against scripted RocketMQ servers. All brokers have the same master and slave. */
@@ -57,6 +58,7 @@ class ScanCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void sumsTheRepeatsOfAMillionOffsetsAndOnlyReads() {
         brokers = 200;
 

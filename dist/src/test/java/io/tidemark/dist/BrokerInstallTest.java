@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -211,6 +212,7 @@ class BrokerInstallTest {
                 "old broker slave other, broker observe, other undo, slave undo",
                 "old broker, slave observe, broker undo"
             })
+    @Tag("slow")
     void aStepForOneReplicaChangesNoOther(String steps) {
         addSlave();
         run("printf '%s\\n' brokerName=eu-2 listenPort=12911 >mq/conf/other.conf");

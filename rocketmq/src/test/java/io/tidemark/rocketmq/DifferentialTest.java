@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class DifferentialTest {
 
     @Test
+    @Tag("slow")
     void addedQueueIsConsumedFromItsFirstMessage(Deployment deployment) throws Exception {
         try (TwinGroups groups = new TwinGroups(deployment, "added-queue")) {
             groups.addQueue();

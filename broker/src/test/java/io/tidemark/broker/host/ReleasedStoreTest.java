@@ -43,7 +43,7 @@ class ReleasedStoreTest {
     Path directory;
 
     static List<Fixture> fixtures() {
-        return Fixture.since("0.2.0");
+        return Fixture.sampleSince("0.2.0");
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +48,7 @@ class ResetSimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("slow")
     void aSeededBugIsFoundAndReducedToAFewSteps(ResetSetup.Bug bug) {
         Optional<ResetScript> failing = LongStream.range(0, SEEDS_PER_BUG_MAX)
                 .mapToObj(seed -> ResetScript.of(seed, bug))

@@ -1,5 +1,6 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.testkit.Effort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ final class SeedRun {
 
     private static final int EXAMPLES_MAX = 5;
     private static final int DEFAULT_SEEDS = 1_000;
+    private static final int SAMPLE_SEEDS = 100;
 
     /** The standard deviation of that share in the default number of seeds, whose starts are not independent. */
     private static final double PERCENT_DEVIATION = 1.5;
@@ -43,7 +45,9 @@ final class SeedRun {
     static LongStream seeds() {
         Long only = Long.getLong("tidemark.test.seed");
         long first = only != null ? only : Long.getLong("tidemark.test.firstSeed", 0);
-        long count = only != null ? 1 : Long.getLong("tidemark.test.seeds", DEFAULT_SEEDS);
+        long count = only != null
+                ? 1
+                : Long.getLong("tidemark.test.seeds", Effort.isThorough() ? DEFAULT_SEEDS : SAMPLE_SEEDS);
         return LongStream.range(first, first + count).parallel();
     }
 

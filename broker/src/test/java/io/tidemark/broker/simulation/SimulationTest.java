@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,6 +27,7 @@ class SimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("slow")
     void aSeededBugIsFoundAndReducedToAFewEvents(Setup.Bug bug) {
         OptionalLong failing = LongStream.range(0, SEEDS_PER_BUG_MAX)
                 .map(tried -> (likelySeed(bug) + tried) % SEEDS_PER_BUG_MAX)

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class ChartMonitoringTest {
 
     /** Each release's rules run alone against both clusters, because equal alerts would share a series in ALERTS. */
     @Test
+    @Tag("slow")
     void eachReleaseAlertsOnlyOnItsOwnClusterEvenIfThatNeverCameUp() throws IOException {
         Tools.assumeInstalled("promtool");
         for (String namespace : List.of("default", "pending")) {

@@ -21,7 +21,9 @@ final class Tools {
     private Tools() {}
 
     static void assumeInstalled(String program) {
-        assumeTrue(new InstalledProgram(program).isThere(), program + " is not on the PATH; scripts/test installs it");
+        assumeTrue(
+                new InstalledProgram(program).isThere(),
+                program + " is not on the PATH; scripts/test --all installs it");
     }
 
     /** Returns the standard output of a command, which must succeed. */

@@ -53,7 +53,7 @@ class ReleasedDataTest {
     private final SoftAssertions softly = new SoftAssertions();
 
     static List<Fixture> fixtures() {
-        return Fixture.since("0.1.0");
+        return Fixture.sampleSince("0.1.0");
     }
 
     @ParameterizedTest

@@ -39,6 +39,7 @@ class WebPageTest extends PageInBrowser {
     }
 
     @Test
+    @Tag("slow")
     void lagIsUnknownWithoutABrokerAndHistoryMayBeOff() throws Exception {
         page.commit(CommitOffsetsBody.builder().add("", "orders", "billing", 3, 1_000));
 
@@ -57,6 +58,7 @@ class WebPageTest extends PageInBrowser {
     }
 
     @Test
+    @Tag("slow")
     void oneOfAHundredThousandGroupsIsFoundByAPartOfItsName() throws Exception {
         for (int i = 0; i < 100; i++) {
             CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();

@@ -213,7 +213,7 @@ class MonitoringFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {", namespace=\"a\"", ""})
-    @Tag("system")
+    @Tag("slow")
     void noAlertEndsBecauseDataIsMissing(String namespace, @TempDir Path directory) throws Exception {
         assumePromtool();
         Files.copy(MONITORING.resolve("alerts.yml"), directory.resolve("alerts.yml"));
@@ -236,7 +236,7 @@ class MonitoringFilesTest {
         "group=audit, tickets",
         "severity=warning, tickets"
     })
-    @Tag("system")
+    @Tag("slow")
     void alertmanagerRoutesByGroupAndSeverity(String label, String receiver) {
         assumeTrue(new InstalledProgram("amtool").isThere(), "amtool is not on the PATH");
 
@@ -254,7 +254,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    @Tag("system")
+    @Tag("slow")
     void prometheusAcceptsTheAlertsAndTheExample() throws Exception {
         assumePromtool();
 

@@ -21,6 +21,12 @@ public record Fixture(String version) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Comparator<String> ORDER = Comparator.comparing(ModuleDescriptor.Version::parse);
 
+    /** Returns the fixtures of a release and of all later ones, but with little {@link Effort} only the first and the last. */
+    public static List<Fixture> sampleSince(String version) {
+        List<Fixture> all = since(version);
+        return Effort.isThorough() ? all : List.of(all.get(0), all.get(all.size() - 1));
+    }
+
     /** Returns the fixtures of a release and of all later ones. */
     public static List<Fixture> since(String version) {
         try (Stream<Path> files = Files.list(Machine.tree().resolve("testing/fixtures"))) {
