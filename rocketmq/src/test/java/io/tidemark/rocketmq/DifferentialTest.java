@@ -17,7 +17,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class DifferentialTest {
 
     @Test
-    @Tag("slow")
     void addedQueueIsConsumedFromItsFirstMessage(Deployment deployment) throws Exception {
         try (TwinGroups groups = new TwinGroups(deployment, "added-queue")) {
             groups.addQueue();
