@@ -74,12 +74,7 @@ final class Site {
 
     /** Whether the broker would report a topic's facts now. */
     boolean takesQuestions(String broker) {
-        // A new master has yet to send its first report.
-        return claimed.containsKey(broker)
-                && !isSilent(broker)
-                && reports.catalog(broker, true)
-                        .map(last -> last.asked() != null)
-                        .orElse(true);
+        return claimed.containsKey(broker) && !isSilent(broker) && reports.takesQuestions(broker);
     }
 
     /** Returns a broker's catalog. That of a silent broker is its last one. */

@@ -45,6 +45,13 @@ public final class LagView {
         return latest(broker, mayBeOld).flatMap(Report::catalog);
     }
 
+    /** Whether a broker's reports can carry the facts of topics, which are in the catalog. A new master has yet to send its first report. */
+    public boolean takesQuestions(String broker) {
+        return latest(broker, true)
+                .map(last -> last.catalog().map(BrokerCatalog::asked).isPresent())
+                .orElse(true);
+    }
+
     /** Returns a topic's queues in the same report, which has only the topics in which a group has a position. */
     public List<QueueReportBody.Queue> queues(String broker, String topic, boolean mayBeOld) {
         return latest(broker, mayBeOld)

@@ -3,6 +3,7 @@ package io.tidemark.server.guard;
 import static io.tidemark.server.remoting.BrokerSession.errorOf;
 import static io.tidemark.server.remoting.BrokerSession.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ErrorKind;
@@ -149,6 +150,24 @@ class ChangeGuardTest {
     private void forgetMaster() throws Exception {
         succeeded(master.writeLineage("lineage"));
         succeeded(send(operator, "FORGET_BROKER", "bname=broker-b", ""));
+    }
+
+    @Test
+    void aBrokerWhoseCatalogDoesNotFitIsNotAskedForFacts() throws Exception {
+        master.reported(++reports);
+
+        operator.client.send(served.request(
+                RequestCode.RESET_OFFSETS,
+                ServedStore.parseFields("reason=r"),
+                CommitOffsetsBody.builder()
+                        .add("broker-b", "t", "g", 0, 9)
+                        .build()
+                        .encode()));
+
+        await().until(() -> {
+            assertThat(served.lag.inquiries().take("broker-b")).isEmpty();
+            return master.listed().get(0).contains("0=9");
+        });
     }
 
     @Test

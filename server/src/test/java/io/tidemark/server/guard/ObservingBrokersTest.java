@@ -33,9 +33,9 @@ class ObservingBrokersTest {
         served = ServedStore.withDefaults();
         // No write of a broker ever ages.
         served.store.clockMillis = () -> 0;
-        observer = new BrokerSession(served, "broker-b").claimed();
+        observer = new BrokerSession(served, "broker-b").claimed().reported(1);
         succeeded(observer.writeObserving("t@g 0=5", "%RETRY%other@other 0=1"));
-        succeeded(new BrokerSession(served, "broker-c").claimed().write("t@g 0=5", "u@other 0=5"));
+        succeeded(new BrokerSession(served, "broker-c").claimed().reported(1).write("t@g 0=5", "u@other 0=5"));
     }
 
     /** Sends fields written as {@code a=1 b=2}, and a body with one position of each broker in {@code brokers}. */

@@ -22,11 +22,14 @@ import io.tidemark.core.protocol.RequestSigner;
 import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.core.protocol.WatchBrokerRequestHeader;
 import io.tidemark.core.protocol.WriteBrokerRequestHeader;
+import io.tidemark.core.protocol.lag.QueueReportBody;
+import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
 import io.tidemark.raft.TableChange;
 import io.tidemark.testkit.wire.RawClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +128,15 @@ public final class BrokerSession {
         ClaimResponseHeader current = currentClaim();
         succeeded(claim(current.token(), current.epoch() + 1, current.session() + 1));
         token = currentClaim().token();
+        return this;
+    }
+
+    /** Sends a report without a catalog. Until a master's first report, a change of its positions waits for one. */
+    public BrokerSession reported(long reportSequence) throws Exception {
+        succeeded(call(
+                RequestCode.REPORT_QUEUES,
+                new ReportQueuesRequestHeader(broker, token, reportSequence).toFields(),
+                new QueueReportBody(false, Map.of(), Map.of(), null).encode()));
         return this;
     }
 
