@@ -21,6 +21,8 @@ import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.core.protocol.WatchBrokerRequestHeader;
 import io.tidemark.core.protocol.WatchResponseHeader;
 import io.tidemark.core.protocol.WriteBrokerRequestHeader;
+import io.tidemark.core.protocol.lag.QueueReportBody;
+import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
 import io.tidemark.failover.history.broker.Action;
 import io.tidemark.failover.history.broker.Action.Claim;
 import io.tidemark.failover.history.broker.Action.Clone;
@@ -85,6 +87,16 @@ final class BrokerClient implements AutoCloseable {
                         broker, claim.previousToken(), claim.epoch(), name, claim.session(), false)
                 .toFields();
         return change(RequestCode.CLAIM_BROKER, fields, NO_BODY, claim, response -> claim);
+    }
+
+    /** Sends an empty queue report. It changes no position, so the history leaves it out. */
+    void report(Write next) {
+        if (socket.connect()) {
+            var unused = call(
+                    RequestCode.REPORT_QUEUES,
+                    new ReportQueuesRequestHeader(broker, next.token(), next.sequence()).toFields(),
+                    new QueueReportBody(false, Map.of(), Map.of(), null).encode());
+        }
     }
 
     Status write(Write write) {

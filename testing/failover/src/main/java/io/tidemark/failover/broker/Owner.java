@@ -16,6 +16,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A broker's only master, which keeps a {@link Mirror}. One thread may write while another thread watches. */
 final class Owner {
 
+    /** A node that has no report of a master delays each change of its positions, to wait for one. */
+    private static final int WRITES_PER_REPORT = 10;
+
     private final BrokerRecorder recorder;
     private final Mirror mirror;
     private final AtomicInteger relists = new AtomicInteger();
@@ -38,6 +41,9 @@ final class Owner {
     /** Writes these positions and those of earlier failed writes; returns whether the write was acknowledged. */
     boolean write(BrokerClient client, List<Cell> cells) {
         Write write = mirror.move(cells, recorder.uniqueNumber());
+        if (write.sequence() % WRITES_PER_REPORT == 0) {
+            client.report(write);
+        }
         Status status = client.write(write);
         if (status == Status.FENCED) {
             throw new IllegalStateException(
