@@ -1,5 +1,7 @@
 package io.tidemark.failover.fault;
 
+import static org.awaitility.Awaitility.await;
+
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import io.tidemark.testkit.cluster.ClusterNode;
@@ -34,7 +36,11 @@ final class RestoredDirectory implements Fault {
         ClusterNode.copyTree(node.data(), copy);
         try {
             node.start();
-            round.cluster().awaitAllFollow();
+            long restarted = round.cluster().awaitAllFollow().awaitStatus().applied();
+            // Under heavy load, the node can follow for seconds before it has its leader's snapshot.
+            await(node + " has passed its copy")
+                    .atMost(ClusterNode.PATIENCE)
+                    .until(() -> node.awaitStatus().applied() > restarted);
             round.goOn(round.hold());
             long lost = node.awaitStatus().applied();
             round.faultBegins();
