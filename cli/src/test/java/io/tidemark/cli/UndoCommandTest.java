@@ -15,6 +15,7 @@ import io.tidemark.core.protocol.RequestCode;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +105,21 @@ class UndoCommandTest {
         assertThat(node.run("undo 50 --execute").err())
                 .contains("nothing to change")
                 .doesNotContain("has moved");
+    }
+
+    @Test
+    @Tag("slow")
+    void aLargeUndoWaitsForTheHistory() {
+        List<Change> deleted = IntStream.range(0, 200_000)
+                .mapToObj(i -> new Change("", "t", "g" + i / 100, i % 100, 5, -1))
+                .toList();
+        recorded(true, event(50, "DELETE", deleted));
+
+        CommandRun result = node.run("undo 50 --execute");
+
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        // The other read checks that the undo can be undone.
+        assertThat(node.requests(RequestCode.READ_HISTORY)).isEqualTo(2);
     }
 
     @Test
