@@ -11,7 +11,8 @@ public final class NodeWipedException extends StoreStartException {
     /** Creates the exception; {@code loss} describes what is missing, with its path. */
     public NodeWipedException(String nodeId, String clusterId, String loss) {
         super("node was wiped: nodeId=" + nodeId + " is a voter of clusterId=" + clusterId + ", but " + loss
-                + ". It must not vote without its data. Run: tidemark member replace " + nodeId
+                + ". It must not vote without its data. If the data is elsewhere, correct storePathRootDir;"
+                + " a relative path depends on the working directory. Otherwise run: tidemark member replace " + nodeId
                 + " --execute, and start the node when that command asks you to.");
     }
 }
