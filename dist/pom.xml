@@ -132,6 +132,7 @@
                                     <outputFormat>json</outputFormat>
                                     <outputName>bom</outputName>
                                     <skipAttach>true</skipAttach>
+                                    <skipNotDeployed>false</skipNotDeployed>
                                 </configuration>
                             </execution>
                         </executions>
